@@ -84,7 +84,7 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
                     { send_button(mark, label, *call, Rect::new(body.right() - BUTTON.0 - 5.0, body.centre().y - BUTTON.1 / 2.0, BUTTON.0, BUTTON.1), handle) }
                 }
             </>
-            if let Some(handle) = handle.filter(|_| endpoint.selected && !endpoint.moving) {
+            if let Some(handle) = handle.filter(|_| endpoint.has_menu_button) {
                 { menu_button(Target::Endpoint(mark.client.into()), &endpoint.name, button, handle) }
             }
         </g>

@@ -60,7 +60,7 @@ pub(super) fn card(
                 { for values.cache.iter().map(|one| cache(one, Rect::new(inner.x, 19.0, inner.width, CACHE_ROW - 4.0))) }
             </g>
             <>{ for values.buttons.iter().enumerate().map(button) }</>
-            if let Some(handle) = handle.filter(|_| endpoint.selected && !endpoint.moving) {
+            if let Some(handle) = handle.filter(|_| endpoint.has_menu_button) {
                 { menu_button(target, &endpoint.name, Point::new(body.right(), body.y), handle) }
             }
         </g>

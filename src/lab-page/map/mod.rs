@@ -149,7 +149,7 @@ pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Hand
         <>
             <>{ for picture.links.iter().filter_map(|mark| link::labels(mark, handle)) }</>
             <g aria-hidden="true">{ for picture.value_arrows.iter().map(values::arrow) }{ for picture.value_arrows.iter().filter_map(values::on_arrow) }</g>
-            <g display={picture.hides_clients.then_some("none")}>
+            <g display={picture.hides_clients.then_some("none")} opacity={picture.fades_clients.then_some("0.2")}>
                 { for picture.clients.iter().map(|mark| match &mark.card {
                     Some(values) => client_card::card(mark, values, picture.detail.client_scale(), prefix, handle),
                     None => client(mark, picture, prefix, handle),

@@ -86,7 +86,7 @@ pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: 
                 </g>
             }
             <>{ for mark.shown.iter().map(|shown| values::at_node(mark, shown, picture.detail)) }</>
-            if let Some(handle) = handle.filter(|_| endpoint.selected && !endpoint.moving) {
+            if let Some(handle) = handle.filter(|_| endpoint.has_menu_button) {
                 { menu_button(Target::Endpoint(mark.node.into()), &endpoint.name, corner, handle) }
             }
         </g>

@@ -185,6 +185,9 @@ impl Component for Shell {
             lab.stepper.is_open().then_some("stepping"),
             lab.follow.is_open().then_some("following"),
             lab.workspace.is_watching().then_some("watching"),
+            // A scene that leads here names the button to press.
+            (has_tools && lab.shown_run().is_from_scene() && !column::has_table(&lab))
+                .then_some("buttons-first"),
             column::has_table(&lab).then_some("with-designs"),
             has_tools.then_some("with-tools"),
             lab.workspace.shows_shards().then_some("with-shards"),

@@ -9,6 +9,7 @@ use netsplit_sim::ids::SiteId;
 
 use super::texts;
 use crate::page::route::Route;
+use crate::present::timing::hash_at;
 use crate::run::Run;
 use crate::trade::table::{Row, main_rows};
 use crate::worker::trial::{Totals, totals_so_far};
@@ -30,13 +31,17 @@ pub(super) fn keep_results(scene: &Scene, guide: &mut Guide, run: &mut Run) {
         let result = (totals_so_far(run), design.split(' ').next().unwrap_or_default().to_owned());
         guide.keep(scene, RESULT, packing::write(&result));
     }
-    for (site, own) in (0..).map(SiteId).zip(&run.session.scenario().sites) {
-        let (measure, at) = (format!("place.{}", own.name), run.frame.sites[site.index()]);
+    let scenario = run.session.scenario();
+    for (site, own) in (0..).map(SiteId).zip(&scenario.sites) {
+        let measure = format!("place.{}", own.name);
         if scene.measures.iter().any(|asked| asked.name == measure) {
-            let place = match run.site_name(site, at) {
-                (city, false) => texts::in_city(city),
-                _ if run.is_remote_shop(at) => texts::THERE.to_owned(),
-                _ => run.site_title(site, at),
+            // A site that was dropped on another has joined it.
+            let site = scenario.members(site).first().and_then(|member| run.site_of(*member)).unwrap_or(site);
+            let at = run.frame.sites[site.index()];
+            let place = match run.away_from_city(site, at) {
+                None => texts::in_city(run.site_name(site, at)),
+                Some(_) if run.is_remote_shop(at) => texts::THERE.to_owned(),
+                Some(place) => place,
             };
             guide.keep(scene, &measure, place);
         }
@@ -72,5 +77,6 @@ pub fn lab_route(scene: &Scene, guide: &Guide, run: &Run) -> Option<Route> {
     guide.dialogue(scene).current_beat().column.as_ref()?.lab.as_ref()?;
     let (mut scenario, until) = (run.session.scenario().clone(), guide.starts_at());
     scenario.script.retain(|step| step.at < until);
-    link::encode(&SharedRun { scenario, until, hash: None }).ok().map(Route::Run)
+    let hash = hash_at(&scenario, until);
+    link::encode(&SharedRun { scenario, until, hash }).ok().map(Route::Run)
 }

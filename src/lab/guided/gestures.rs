@@ -23,14 +23,20 @@ impl Guided {
             Action::Operate(client, call) => Some((*client, *call)),
             _ => None,
         };
-        let allows_moves = guide.waits() && awaited.iter().any(|action| is_site_move(action));
+        let crash = |action: &&Action| match action {
+            Action::Crash(node) | Action::CrashUnsynced(node) | Action::Wipe(node) => Some(*node),
+            _ => None,
+        };
+        let run = &workspace.runs[Side::A];
+        let movable_site = awaited.iter().find_map(|action| run.moved_site(action)).filter(|_| guide.waits());
         let column = guide.dialogue(scene).current_beat().column.as_ref();
         SceneMode {
             allows_gestures: guide.is_task(scene),
-            allows_moves,
+            movable_site,
+            crashable_node: awaited.iter().find_map(crash),
             shows_limit: !guide.waits() && column.is_some_and(|column| column.meter == Some(Meter::Latency)),
             watches_key: scene.watches,
-            requests: awaited.iter().filter_map(request).filter(|_| !allows_moves).collect(),
+            requests: awaited.iter().filter_map(request).filter(|_| movable_site.is_none()).collect(),
         }
     }
 
@@ -91,7 +97,7 @@ fn own_move(run: &Run) -> Option<&Action> {
 
 /// A dragged site stays where the user has put it.
 pub(super) fn keep_own_move(workspace: &Workspace, actions: &mut Vec<StepAction>) {
-    if workspace.page.mode.scene.allows_moves && own_move(&workspace.runs[Side::A]).is_some() {
+    if workspace.page.mode.scene.movable_site.is_some() && own_move(&workspace.runs[Side::A]).is_some() {
         actions.retain(|action| !matches!(action, StepAction::Do(action) if is_site_move(action)));
     }
 }
@@ -136,13 +142,15 @@ fn heals(action: &Action) -> bool {
     }
 }
 
-/// Whether a gesture does what the beat asks for: cutting one of its links is enough, and a move may go anywhere.
+/// Whether a gesture does what the beat asks for: cutting one of its links is enough, and its site may move anywhere.
 fn satisfies(run: &Run, gesture: &Action, wanted: &Action) -> bool {
     let stops = |node: &NodeId| matches!(wanted, Action::Crash(other) | Action::CrashUnsynced(other) | Action::Wipe(other) if other == node);
     match gesture {
         _ if gesture == wanted => true,
         _ if heals(gesture) => heals(wanted),
-        _ if is_site_move(gesture) => is_site_move(wanted),
+        _ if is_site_move(gesture) => {
+            is_site_move(wanted) && run.moved_site(gesture) == run.moved_site(wanted)
+        }
         Action::Cut(a, b) | Action::CutOneWay(a, b) => cuts(run, wanted, *a, *b),
         Action::Partition(_) => {
             let nodes = || run.frame.nodes.iter().map(|node| Endpoint::from(node.id));

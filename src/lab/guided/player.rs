@@ -298,6 +298,7 @@ mod tests {
     use crate::page::keystroke::MapKey;
     use crate::run::causes::Subject;
     use crate::run::selection::Target;
+    use crate::setup::{headline, relocation};
     use crate::shell::tests::{packed_scenes, page};
     use crate::shell::{Lab, To};
     use crate::{Preferences, trade};
@@ -534,6 +535,31 @@ mod tests {
 
     #[test]
     #[ignore = "slow"]
+    fn only_the_shop_that_the_caption_names_moves_and_it_can_join_another() {
+        let lab = &mut open("cut-link");
+        skip_to(lab, "Drag Chie’s shop");
+        let (asked, [london, cairo, tokyo]) = (offered(lab).0, [0, 1, 2].map(SiteId));
+        let paris = SiteAction::Move(Coordinates { latitude: 48.9, longitude: 2.4 });
+        let chie = Action::Relocate(ClientId(2).into(), london);
+        for refused in [Action::Site(cairo, paris), Action::Relocate(NodeId(1).into(), tokyo), chie] {
+            assert_eq!(after(lab, |lab| assert!(!lab.workspace.act(Side::A, refused.clone()))), asked);
+        }
+        let caption = after(lab, |lab| relocation::merge_sites(&mut lab.workspace, Side::A, tokyo, london));
+        assert!(caption.contains("in London, that trip is shorter"), "{caption}");
+        assert!(!lab.run(Side::A).is_occupied(tokyo));
+    }
+
+    #[test]
+    fn a_scene_offers_no_menu_that_it_would_refuse() {
+        let (lab, node) = (&mut open("cut-link"), Target::Endpoint(NodeId(2).into()));
+        for target in [Target::Site(SiteId(2)), node, Target::Link(NodeId(0).into(), NodeId(2).into())] {
+            after(lab, |lab| lab.maps[Side::A].open_menu(&mut lab.workspace, target));
+            assert_eq!(lab.maps[Side::A].menu(), None);
+        }
+    }
+
+    #[test]
+    #[ignore = "slow"]
     fn the_lab_offers_the_design_that_the_scene_tries_and_then_the_button_that_it_names() {
         let scene = &mut open("cut-link");
         skip_to(scene, "Click “Keep serving”");
@@ -547,7 +573,11 @@ mod tests {
         skip_to(scene, "every rule has a price");
         let (story, guide) = scene.guided.current(&scene.workspace).expect("a scene is open");
         let route = column::lab_route(story, guide, scene.run(Side::A)).expect("it leads to the lab");
-        assert_eq!(trade::tests::offered(&mut page(&route.print())), "Keep reads fresh");
+        let lab = &mut page(&route.print());
+        assert_eq!(trade::tests::offered(lab), "Keep reads fresh");
+        assert!(lab.workspace.out.notices().is_empty());
+        let sentence = format!("{:?}", headline::parts(lab.run(Side::A), lab.page()));
+        assert!(sentence.contains("in London, Cairo and Tokyo"), "{sentence}");
     }
 
     #[test]

@@ -12,7 +12,6 @@ texts! {
     put_back(name) = "{name} is back where it was";
     dropped(position) = "Dropped {position}";
     in_city(name, city) = "{name} in {city}";
-    near_city(name, city) = "{name} near {city}";
     grabbed(name) = "Grabbed {name}. Move it with the arrow keys, and hold Shift for small steps. Enter drops it, and Escape cancels";
     away_from(distance, delay, name) = "{distance} and {delay} from {name}";
 

@@ -18,10 +18,11 @@ pub(crate) mod work;
 use netsplit_gradebook::assignment::{Permission, Terms};
 use netsplit_scenario::Scenario;
 use netsplit_sim::history::Call;
-use netsplit_sim::ids::ClientId;
+use netsplit_sim::ids::{ClientId, NodeId, SiteId};
 
 use netsplit_scenes::catalogue::embed::EMBED_QUERY;
 
+use crate::run::selection::Target;
 use effect::{Effect, Theme};
 use outbox::Outbox;
 use panels::{Panel, PanelHeight};
@@ -66,8 +67,10 @@ type CheckRules = fn(&Terms, &Scenario, Scenario) -> Result<Scenario, String>;
 pub(crate) struct SceneMode {
     /// The user has a task, so every gesture is allowed.
     pub(crate) allows_gestures: bool,
-    /// The user has been asked to drag a site.
-    pub(crate) allows_moves: bool,
+    /// The site that the user has been asked to drag.
+    pub(crate) movable_site: Option<SiteId>,
+    /// The node that the user may crash, which takes its menu.
+    pub(crate) crashable_node: Option<NodeId>,
     pub(crate) watches_key: bool,
     /// The beat is about latency, so the map marks the round trip that writes wait for.
     pub(crate) shows_limit: bool,
@@ -118,6 +121,17 @@ impl Page {
     /// Whether the user controls playback, as in the lab and in an embed. A scene or a presentation has its own stops.
     pub(crate) fn has_free_playback(&self) -> bool {
         (self.route.is_lab() || self.route.is_embed()) && !self.mode.is_presenting
+    }
+
+    /// Otherwise a scene accepts only the gestures that it is waiting for.
+    pub(crate) fn allows_gestures(&self) -> bool {
+        !self.route.is_chapter() || self.mode.scene.allows_gestures
+    }
+
+    /// A scene offers no menu whose entries it would all refuse.
+    pub(crate) fn has_menu(&self, target: Target) -> bool {
+        self.allows_gestures()
+            || self.mode.scene.crashable_node.is_some_and(|node| target == Target::Endpoint(node.into()))
     }
 
     pub fn shows_all_controls(&self) -> bool {

@@ -3,10 +3,10 @@
 //! Both are part of the slide's code: the start is the link's instant, and the stops are the later bookmarks. In a
 //! comparison, both runs have the start, and run A has the bookmarks.
 
-use netsplit_scenario::Session;
 use netsplit_scenario::describe::fault_spans::{FaultSpan, fault_spans, is_fault};
 use netsplit_scenario::link::{self, SharedRun};
 use netsplit_scenario::model::{Bookmark, Step, StepAction, limits};
+use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::time::Time;
 
@@ -39,6 +39,13 @@ impl Change {
             Self::AddStop | Self::RemoveStop(_) => None,
         }
     }
+}
+
+/// The hash for a link that opens at this instant.
+pub(crate) fn hash_at(scenario: &Scenario, at: Time) -> Option<u64> {
+    let mut session = Session::new(scenario.clone()).ok()?;
+    session.seek(at, script::budget(scenario, HASH_BUDGET));
+    (!session.is_mid_instant()).then(|| session.hash())
 }
 
 pub struct Timing {
@@ -128,11 +135,7 @@ impl Timing {
 
     fn set_start(&mut self, at: Time) {
         for run in &mut self.runs {
-            let hash = Session::new(run.scenario.clone()).ok().and_then(|mut session| {
-                session.seek(at, script::budget(&run.scenario, HASH_BUDGET));
-                (!session.is_mid_instant()).then(|| session.hash())
-            });
-            (run.until, run.hash) = (at, hash);
+            (run.until, run.hash) = (at, hash_at(&run.scenario, at));
         }
     }
 

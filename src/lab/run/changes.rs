@@ -127,7 +127,7 @@ impl Run {
             if let StepAction::Do(Action::Site(site, SiteAction::Move(to))) = step.action
                 && !renamed.contains(&site)
             {
-                names.sites[site.index()] = self.site_name(site, to).0;
+                names.sites[site.index()] = self.site_name(site, to);
                 renamed.push(site);
             }
         }
@@ -170,7 +170,7 @@ impl Run {
         };
         match *action {
             Action::Site(site, SiteAction::Move(to)) => {
-                let is_renamed = self.site_name(site, to).0 != names.site(site);
+                let is_renamed = self.site_name(site, to) != names.site(site);
                 is_renamed.then(|| texts::moved_to(names.site(site), self.site_title(site, to)))
             }
             Action::Operate(client, call) if self.has_shops() => {

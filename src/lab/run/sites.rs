@@ -5,16 +5,17 @@ use std::borrow::Cow;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Step;
 use netsplit_scenario::model::cities::{CITIES, City};
+use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId, SiteId};
 use netsplit_sim::setup::Position;
-use netsplit_sim::sites::{Coordinates, Site};
+use netsplit_sim::sites::{Coordinates, Site, SiteAction};
 
 use super::projection::{project, sum};
 use super::{Run, texts};
 
 /// A site within this distance of a city counts as being there. It is 5 ms of round trip.
 const SAME_CITY_KM: f64 = 500.0;
-/// A shop that is farther than this from every city isn't called near one.
+/// A site that is farther than this from a city isn't called near it.
 const NEAR_KM: f64 = 1_500.0;
 
 /// The site of an absent node or client in [`Run::placed`].
@@ -111,7 +112,7 @@ impl Run {
         }
         self.follow_membership();
         for site in self.session.scenario().site_ids() {
-            let name = self.site_name(site, self.frame.sites[site.index()]).0;
+            let name = self.site_name(site, self.frame.sites[site.index()]);
             self.names.sites[site.index()] = name;
         }
         let middles: Vec<Position> = self.frame.sites.iter().map(|site| project(*site)).collect();
@@ -123,14 +124,14 @@ impl Run {
     }
 
     /// A site that is named after a city takes the name of the nearest free city when it is moved. The scenario keeps the
-    /// old name. Also returns whether the site is far from that city.
-    pub(crate) fn site_name(&self, site: SiteId, at: Coordinates) -> (String, bool) {
+    /// old name.
+    pub(crate) fn site_name(&self, site: SiteId, at: Coordinates) -> String {
         let sites = &self.session.scenario().sites;
         let own = &sites[site.index()];
         // “Move to…” puts a site exactly at a city, which may be a close neighbour.
         let is_near = at.distance_km(own.place) < SAME_CITY_KM && CITIES.iter().all(|city| city.place != at);
         if at == own.place || is_near || City::find(&own.name).is_none() {
-            return (own.name.clone(), false);
+            return own.name.clone();
         }
         let mut nearest = (f64::MAX, own.name.clone());
         for city in CITIES {
@@ -148,15 +149,36 @@ impl Run {
                 }
             }
         }
-        (nearest.1, nearest.0 > SAME_CITY_KM)
+        nearest.1
+    }
+
+    /// Such as `near Singapore` or `east of Quebec`. `None` unless the site is outside the city that it takes its name from.
+    pub(crate) fn away_from_city(&self, site: SiteId, at: Coordinates) -> Option<String> {
+        let (own, name) = (&self.session.scenario().sites[site.index()], self.site_name(site, at));
+        // A new site is named after the nearest city, however far that is. A file may mean another London.
+        let city = if name == own.name { City::nearest(own.place) } else { City::find(&name)? };
+        let km = city.place.distance_km(at);
+        if km <= SAME_CITY_KM || !name.starts_with(&city.site_name()) {
+            return None;
+        }
+        let north = at.latitude - city.place.latitude;
+        let east = ((at.longitude - city.place.longitude + 540.0) % 360.0 - 180.0)
+            * libm::cos(at.latitude.midpoint(city.place.latitude).to_radians());
+        Some(match (north.abs() > east.abs(), north > 0.0, east > 0.0) {
+            _ if km <= NEAR_KM => texts::near(name),
+            (true, true, _) => texts::north_of(name),
+            (true, false, _) => texts::south_of(name),
+            (false, _, true) => texts::east_of(name),
+            (false, _, false) => texts::west_of(name),
+        })
     }
 
     /// The header of a site's card if the site is at this place, such as `Tokyo` or `near Singapore`.
     pub(crate) fn site_title(&self, site: SiteId, at: Coordinates) -> String {
-        match self.site_name(site, at) {
-            (name, false) => name,
-            _ if self.is_remote_shop(at) => texts::REMOTE_SHOP.to_owned(),
-            (name, true) => texts::near(name),
+        match self.away_from_city(site, at) {
+            None => self.site_name(site, at),
+            Some(_) if self.is_remote_shop(at) => texts::REMOTE_SHOP.to_owned(),
+            Some(place) => place,
         }
     }
 
@@ -164,9 +186,22 @@ impl Run {
         self.has_shops() && CITIES.iter().all(|city| city.place.distance_km(at) > NEAR_KM)
     }
 
+    /// The site that an action moves. A site that is dropped on another follows its nodes there, one endpoint at a time.
+    pub(crate) fn moved_site(&self, action: &Action) -> Option<SiteId> {
+        match *action {
+            Action::Site(site, SiteAction::Move(_)) => Some(site),
+            Action::Relocate(endpoint, _) => {
+                self.session.scenario().site_of(endpoint).filter(|site| {
+                    endpoint.node().is_some() || self.placed().nodes_at(*site).next().is_none()
+                })
+            }
+            _ => None,
+        }
+    }
+
     /// Such as `Move to Singapore`, or `Move dc2` if the site keeps its name.
     pub(crate) fn describe_move(&self, site: SiteId, to: Coordinates) -> String {
-        let name = self.site_name(site, to).0;
+        let name = self.site_name(site, to);
         if name == self.session.names().site(site) { texts::move_site(name) } else { texts::move_to(name) }
     }
 }

@@ -23,6 +23,10 @@ texts! {
     move_to(city) = "Move to {city}";
     REMOTE_SHOP = "new place";
     near(city) = "near {city}";
+    north_of(city) = "north of {city}";
+    east_of(city) = "east of {city}";
+    south_of(city) = "south of {city}";
+    west_of(city) = "west of {city}";
 
     moved_to(site, city) = "moved {site} to {city}";
     cut(link) = "cut {link}";

@@ -264,7 +264,7 @@ impl Lab {
         for &side in sides {
             action(self, side);
             self.deliver_events();
-            if self.workspace.page.mode.scene.allows_moves && !self.is_holding() {
+            if self.workspace.page.mode.scene.movable_site.is_some() && !self.is_holding() {
                 self.guided.on_drop(&mut self.workspace);
             }
             self.guided.measure(&mut self.workspace);

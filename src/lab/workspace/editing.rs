@@ -1,6 +1,5 @@
 //! Changes a run: actions at the playhead, and edits of the scenario. In a comparison, a gesture goes to both runs.
 
-use netsplit_scenario::model::Lock;
 use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::faults::edit::Messages;
@@ -56,9 +55,8 @@ impl Workspace {
 
     /// Performs an action as part of the current undo group.
     pub(crate) fn act_in_group(&mut self, side: Side, reach: Reach, action: Action) -> bool {
-        let scene = &self.page.mode.scene;
-        let is_invited = scene.allows_gestures || scene.allows_moves && lock_of(&action) == Lock::Move;
-        if self.page.route.is_chapter() && !is_invited {
+        let is_invited = |site| self.runs[side].moved_site(&action) == Some(site);
+        if !self.page.allows_gestures() && !self.page.mode.scene.movable_site.is_some_and(is_invited) {
             self.events.push(Event::Blocked(action));
             return false;
         }

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { accessibilityProblems, assertClean, closePage, hurry, openPage, useSite } from '../support/harness.mjs';
 import { centre, control, drag, run, settled } from '../support/lab.mjs';
 import { sample, test } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
 
 const site = useSite({ page: '' });
 const LAPTOP = { viewport: { width: 1280, height: 720 } };
@@ -89,7 +90,8 @@ test('in “Break a cluster”, the reader buys, drags, cuts, keeps serving and 
   await part.press('[data-link="n1-n3"]', 'Enter');
   await says('every rule has a price');
   await control(part, 'open-in-lab').click();
-  await page.getByRole('button', { name: 'Keep reads fresh' }).waitFor();
+  await page.setViewportSize({ width: 390, height: 664 });
+  await expect(page.getByRole('button', { name: 'Keep reads fresh' })).toBeInViewport({ ratio: 1 });
   await page.goBack();
   await steps(page, 'Step 7 of 7');
   await page.goto(`${site.url}book/1/takeaways/`);

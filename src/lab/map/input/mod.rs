@@ -14,7 +14,9 @@ use netsplit_sim::sites::{Coordinates, SiteAction};
 
 use super::MapState;
 use crate::geometry::Point;
+use crate::guided::texts::FOLLOW_THE_BUTTONS;
 use crate::page::effect::Effect;
+use crate::page::outbox::Tone;
 use crate::run::selection::{Selected, Target};
 use crate::workspace::Workspace;
 use crate::workspace::clock::Clock;
@@ -22,6 +24,11 @@ use state::{Drag, Gesture};
 
 impl MapState {
     pub fn open_menu(&mut self, workspace: &mut Workspace, target: Target) {
+        if !workspace.page.has_menu(target) {
+            // Pressing a message has paused the run.
+            self.dismiss_menu(&mut workspace.clock);
+            return workspace.out.notify(Tone::Plain, FOLLOW_THE_BUTTONS);
+        }
         workspace.runs[self.side].selected = Some(Selected::Target(target));
         if let Target::Message(_) = target {
             self.pause_for_message(&mut workspace.clock);

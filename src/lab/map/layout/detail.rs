@@ -244,8 +244,9 @@ impl Map<'_> {
         {
             cell.below = BELOW_NAMELESS_DISC;
         }
-        // A shop has no role to show.
-        let role = if detail == Detail::Cards && self.run.has_shops() { 14.0 } else { 0.0 };
+        // A shop has no role to show, but needs that line for its name if it shares a card.
+        let shares_card = || self.card_of(endpoint).is_some() && !self.is_its_site(endpoint);
+        let role = if detail == Detail::Cards && self.run.has_shops() && !shares_card() { 14.0 } else { 0.0 };
         Extent { below: cell.below - role + self.extra_height(detail), ..cell }
     }
 

@@ -87,9 +87,12 @@ impl Map<'_> {
     pub(crate) fn located_name(&self, endpoint: Endpoint) -> String {
         let name = self.run.names.endpoint(endpoint);
         let site = self.run.site_of(endpoint).filter(|site| site.index() < self.run.frame.sites.len());
-        match site.map(|site| self.run.site_name(site, self.site_shown_at(site))) {
-            Some((city, true)) => texts::near_city(name, city),
-            Some((city, false)) if city != name => texts::in_city(name, city),
+        let Some((site, at)) = site.map(|site| (site, self.site_shown_at(site))) else {
+            return name.to_owned();
+        };
+        match (self.run.away_from_city(site, at), self.run.site_name(site, at)) {
+            (Some(place), _) => format!("{name} {place}"),
+            (None, city) if city != name => texts::in_city(name, city),
             _ => name.to_owned(),
         }
     }

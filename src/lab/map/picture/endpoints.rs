@@ -16,6 +16,7 @@ use crate::map::health::{self, ReplicaState, Trouble};
 use crate::map::layout::detail::Extent;
 use crate::on_demand::Opaque;
 use crate::run::account::clients::ClientState;
+use crate::run::selection::Target;
 use crate::run::values::ValueTile;
 use crate::run::values::colours::{Seen, last_seen};
 use netsplit_shards::load::NodeLoad;
@@ -27,6 +28,7 @@ pub struct EndpointMark {
     pub at: Point,
     pub selected: bool,
     pub moving: bool,
+    pub has_menu_button: bool,
     pub tab_stop: bool,
     pub spoken: String,
 }
@@ -146,11 +148,14 @@ impl<'a> Marks<'a> {
 
     fn endpoint(&self, endpoint: Endpoint, spoken: String) -> EndpointMark {
         let (map, state) = (self.map, self.map.state);
+        let selected = map.run.selected_endpoint() == Some(endpoint);
+        let moving = !state.carries_site && state.moving.is_some_and(|(moving, _)| moving == endpoint);
         EndpointMark {
             name: map.run.names.endpoint(endpoint).to_owned(),
             at: map.point_of(endpoint),
-            selected: map.run.selected_endpoint() == Some(endpoint),
-            moving: !state.carries_site && state.moving.is_some_and(|(moving, _)| moving == endpoint),
+            selected,
+            moving,
+            has_menu_button: selected && !moving && map.workspace.page.has_menu(Target::Endpoint(endpoint)),
             tab_stop: state.endpoint_stop == Some(endpoint),
             spoken,
         }

@@ -88,6 +88,8 @@ pub struct MapPicture {
     /// The world map's two axes, its first corner and its width, if it is shown.
     pub map: Option<([Point; 3], f64)>,
     pub has_shops: bool,
+    /// A node is being dragged to another place, which the clients' labels must not hide.
+    pub fades_clients: bool,
     /// Whether the nodes are tiles. Their places are schematic, so the map has no scale.
     pub is_tiled: bool,
     /// Whether each node that isn't a tile has a row for its load bar.
@@ -240,6 +242,13 @@ impl Map<'_> {
     }
 }
 
+/// Whether a node is being dragged across the world without its site.
+fn is_relocating_node(map: Map<'_>) -> bool {
+    map.shows_world()
+        && !map.state.carries_site
+        && map.state.moving.is_some_and(|(held, _)| held.node().is_some())
+}
+
 /// A pin on top may cover a letter. That is worth it during a drag, and where a card has been pushed far from its place.
 fn raised_pins(map: Map<'_>, cards: &[SiteCard], dragged: Option<SiteId>) -> Vec<Point> {
     let is_far = |card: &SiteCard, pin: Point| {
@@ -248,10 +257,8 @@ fn raised_pins(map: Map<'_>, cards: &[SiteCard], dragged: Option<SiteId>) -> Vec
             && card.ground.distance(pin) > card.ground.half_width()
             && members.into_iter().all(|member| map.footprint(member).distance(pin) > 0.0)
     };
-    cards
-        .iter()
-        .filter_map(|card| card.pin.filter(|pin| Some(card.site) == dragged || is_far(card, *pin)))
-        .collect()
+    let is_in_drag = |card: &SiteCard| Some(card.site) == dragged || is_relocating_node(map);
+    cards.iter().filter_map(|card| card.pin.filter(|pin| is_in_drag(card) || is_far(card, *pin))).collect()
 }
 
 fn draw(map: Map<'_>, latencies: &[Vec<ClientLatency>]) -> MapPicture {
@@ -302,6 +309,7 @@ fn draw(map: Map<'_>, latencies: &[Vec<ClientLatency>]) -> MapPicture {
         inside: map.state.inside.map(|site| map.run.names.site(site).to_owned()),
         map: map.world(),
         has_shops: map.run.has_shops(),
+        fades_clients: is_relocating_node(map),
         is_tiled: map.is_tiled(),
         has_load_rows: map.state.has_load_rows,
         has_heavy_load: map.run.has_heavy_load() && !map.run.is_watched,

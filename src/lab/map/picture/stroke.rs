@@ -33,9 +33,8 @@ pub struct StrokeMark {
 
 pub(super) fn add(map: Map<'_>, picture: &mut MapPicture) {
     let (page, mark) = (&map.workspace.page, &mut picture.stroke);
-    mark.is_allowed = !map.run.is_locked(Lock::Faults)
-        && !page.forbids(Permission::Faults)
-        && (!page.route.is_chapter() || page.mode.scene.allows_gestures);
+    mark.is_allowed =
+        !map.run.is_locked(Lock::Faults) && !page.forbids(Permission::Faults) && page.allows_gestures();
     (mark.drawn, mark.shown) = (map.stroke(), map.state.shown_stroke.map(|(stroke, _)| stroke));
     let Some((Stroke { from, to }, sides)) = mark.drawn.and_then(|one| Some((one, map.sides_of(one)?)))
     else {

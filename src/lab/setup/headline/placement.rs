@@ -97,7 +97,7 @@ pub(crate) fn next_city(run: &Run) -> Option<&'static City> {
 
 pub(super) fn phrase(run: &Run) -> String {
     if run.has_shops() {
-        return texts::in_cities(listed(&run.names.nodes));
+        return texts::in_cities(listed(&run.map_names().nodes));
     }
     if !run.has_sites() {
         let places: Vec<_> = run.members().into_iter().map(|node| run.place_of(node.into())).collect();
@@ -111,9 +111,10 @@ pub(super) fn phrase(run: &Run) -> String {
         return placement.texts[0].to_owned();
     }
     let sites = used_sites(run);
-    // A site keeps its name when it is dragged to another city.
+    // A site keeps its name when it is dragged to another city, and one in the ocean is named after a distant city.
     let has_moved = |site: &SiteId| {
         city_of(run, *site) != City::nearest(run.session.scenario().sites[site.index()].place)
+            || run.away_from_city(*site, run.frame.sites[site.index()]).is_some()
     };
     let names = listed(&sites.iter().map(|site| run.names.site(*site).to_owned()).collect::<Vec<_>>());
     match sites.len() {

@@ -6,6 +6,7 @@ use netsplit_scenario::model::cities::CITIES;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{Endpoint, SiteId};
+use netsplit_sim::sites::Coordinates;
 use netsplit_sim::time::Time;
 
 use super::{c, cut, drag, n, page, place, press_item, push, script};
@@ -16,7 +17,7 @@ use crate::page::effect::Effect;
 use crate::page::keystroke::MapKey;
 use crate::run::selection::Target;
 use crate::run::side::Side;
-use crate::setup::topology;
+use crate::setup::{headline, relocation, topology};
 use crate::shell::tests::driver::Driver;
 
 const LONDON: Target = Target::Site(SiteId(1));
@@ -85,8 +86,40 @@ fn a_node_says_where_it_is_after_each_key() {
             }
         }
     }
-    assert!(said.iter().all(|text| text.starts_with("n5 in ") || text.starts_with("n5 near ")), "{said:?}");
-    assert!(said.len() == 8 && said[7].starts_with("n5 near "), "{said:?}");
+    assert!(said.iter().all(|text| text.starts_with("n5 ")), "{said:?}");
+    assert!(said.len() == 8 && !said[7].starts_with("n5 in "), "{said:?}");
+}
+
+#[test]
+fn a_new_site_far_from_its_city_is_not_said_to_be_in_it() {
+    for (latitude, longitude, title) in [
+        (46.0, -72.0, "Quebec"),
+        (47.0, -60.0, "near Quebec"),
+        (45.0, -42.0, "east of Quebec"),
+        (-55.0, 20.0, "south of Cape-Town"),
+        (-35.0, -160.0, "east of Auckland"),
+    ] {
+        let mut lab = over(&[("ashburn", 1), ("tokyo", 1)]);
+        let place = Coordinates { latitude, longitude };
+        lab.apply(|lab| relocation::to_place(&mut lab.workspace, Side::A, n(1), place));
+        super::settle(&mut lab);
+        assert_eq!(lab.picture(Side::A).cards[2].title, title);
+        let sentence = format!("{:?}", headline::parts(lab.run(Side::A), lab.page()));
+        assert_eq!(sentence.contains("at 2 sites"), title != "Quebec", "{sentence}");
+    }
+}
+
+#[test]
+fn clients_fade_while_a_node_is_dragged_without_its_site() {
+    for (node, fades) in [(n(1), true), (n(5), false)] {
+        let mut lab = lab();
+        let from = place(&lab, node);
+        lab.maps[Side::A].press(&mut lab.workspace, Some(Target::Endpoint(node)), from, false);
+        lab.maps[Side::A].move_pointer(&mut lab.workspace, Point::new(from.x, from.y + 40.0));
+        assert_eq!(lab.picture(Side::A).fades_clients, fades);
+        lab.maps[Side::A].cancel(&mut lab.workspace);
+        assert!(!lab.picture(Side::A).fades_clients);
+    }
 }
 
 #[test]
