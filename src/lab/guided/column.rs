@@ -9,10 +9,10 @@ use netsplit_sim::ids::SiteId;
 
 use super::texts;
 use crate::page::route::Route;
-use crate::present::timing::hash_at;
 use crate::run::Run;
 use crate::trade::table::{Row, main_rows};
 use crate::worker::trial::{Totals, totals_so_far};
+use crate::workspace::links::hash_at;
 
 /// The name under which a beat's totals and its design are kept.
 const RESULT: &str = "result";

@@ -7,10 +7,11 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId, SiteId};
 use netsplit_sim::sites::SiteAction;
 
+use super::Guided;
 use super::player::act;
-use super::{Guided, texts};
 use crate::page::SceneMode;
 use crate::page::outbox::Tone;
+use crate::page::texts::FOLLOW_THE_BUTTONS;
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
@@ -60,7 +61,7 @@ impl Guided {
         let wanted = awaited.into_iter().find(|wanted| satisfies(&workspace.runs[Side::A], gesture, wanted));
         let Some(wanted) = wanted.filter(|wanted| was_waiting || !is_site_move(wanted)) else {
             if guide.runs_until().is_none() {
-                workspace.out.notify(Tone::Plain, texts::FOLLOW_THE_BUTTONS);
+                workspace.out.notify(Tone::Plain, FOLLOW_THE_BUTTONS);
             }
             return;
         };

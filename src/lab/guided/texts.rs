@@ -8,5 +8,4 @@ texts! {
     SCENES_NOT_LOADED = "The scenes didn’t load. Reload the page to try again.";
     THERE = "there";
     in_city(city) = "in {city}";
-    FOLLOW_THE_BUTTONS = "You can’t change that in this step. Follow the caption, or go to the lab, where you can change everything.";
 }

@@ -5,6 +5,7 @@ use netsplit_texts::texts;
 pub(crate) use crate::texts::CRASHED;
 
 texts! {
+    FOLLOW_THE_BUTTONS = "You can’t change that in this step. Follow the caption, or go to the lab, where you can change everything.";
     IMPOSSIBLE = "That can’t be done";
     and_more_problems(count) = " (and {count} more)";
     UNDO = "Undo";

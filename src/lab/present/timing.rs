@@ -10,10 +10,8 @@ use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::time::Time;
 
-use crate::run::script;
+use crate::workspace::links::hash_at;
 
-/// The most events that are simulated to compute the hash at a new start. A longer run gets a link without a hash.
-const HASH_BUDGET: u64 = 100_000;
 /// The least time between two moments of a slide, in nanoseconds.
 const GAP: u64 = 10_000;
 /// The length of the timeline of a run in which nothing is scheduled, in nanoseconds.
@@ -39,13 +37,6 @@ impl Change {
             Self::AddStop | Self::RemoveStop(_) => None,
         }
     }
-}
-
-/// The hash for a link that opens at this instant.
-pub(crate) fn hash_at(scenario: &Scenario, at: Time) -> Option<u64> {
-    let mut session = Session::new(scenario.clone()).ok()?;
-    session.seek(at, script::budget(scenario, HASH_BUDGET));
-    (!session.is_mid_instant()).then(|| session.hash())
 }
 
 pub struct Timing {

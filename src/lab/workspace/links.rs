@@ -1,15 +1,25 @@
 //! Opens the link of a run or a comparison, verifies its hash, and makes the link of the open runs.
 
-use netsplit_scenario::{Problem, Session, describe, link};
+use netsplit_scenario::{Problem, Scenario, Session, describe, link};
 use netsplit_sim::time::Time;
 
 use super::clock::{FIRST_SEEK, SEEK};
 use super::{Event, Workspace, texts};
 use crate::page::outbox::Tone;
 use crate::page::route::Route;
-use crate::run::Run;
 use crate::run::side::Side;
+use crate::run::{Run, script};
 use crate::units;
+
+/// The most events that are simulated to compute the hash at a new start. A longer run gets a link without a hash.
+const HASH_BUDGET: u64 = 100_000;
+
+/// The hash for a link that opens at this instant.
+pub(crate) fn hash_at(scenario: &Scenario, at: Time) -> Option<u64> {
+    let mut session = Session::new(scenario.clone()).ok()?;
+    session.seek(at, script::budget(scenario, HASH_BUDGET));
+    (!session.is_mid_instant()).then(|| session.hash())
+}
 
 pub fn hex(hash: u64) -> String {
     format!("{hash:016x}")

@@ -14,9 +14,9 @@ use netsplit_sim::sites::{Coordinates, SiteAction};
 
 use super::MapState;
 use crate::geometry::Point;
-use crate::guided::texts::FOLLOW_THE_BUTTONS;
 use crate::page::effect::Effect;
 use crate::page::outbox::Tone;
+use crate::page::texts::FOLLOW_THE_BUTTONS;
 use crate::run::selection::{Selected, Target};
 use crate::workspace::Workspace;
 use crate::workspace::clock::Clock;
