@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use netsplit_sim::history::{Call as SimCall, History, Operation, Outcome as SimOutcome, QueryId};
 use netsplit_sim::ids::{ClientId, EventId, Key, NodeId, OpId, Value};
+use netsplit_sim::reasons::Reason;
 use netsplit_sim::time::Time;
 use proptest::prelude::*;
 
@@ -299,8 +300,8 @@ pub(crate) fn as_run(observations: &Observations) -> History {
             Outcome::Done if matches!(seen.call, Call::Cas { .. }) => SimOutcome::Swapped,
             Outcome::Done => SimOutcome::Written,
             Outcome::NotSwapped => SimOutcome::NotSwapped,
-            Outcome::Refused => SimOutcome::Refused("refused"),
-            Outcome::Unknown => SimOutcome::Unknown("no answer"),
+            Outcome::Refused => SimOutcome::Refused(Reason::Own(&"refused")),
+            Outcome::Unknown => SimOutcome::Unknown(Reason::Own(&"no answer")),
         },
         version: None,
     });

@@ -3,7 +3,7 @@
 
 use std::sync::LazyLock;
 
-use netsplit_protocols::profile::{DATA_TYPES, Offered, ParameterLookup, Preset, PresetValue};
+use netsplit_protocols::profile::{Offered, ParameterLookup, Preset, PresetValue};
 use netsplit_protocols::{Entry, SINGLE_COPY};
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::{ParameterValue, Step};
@@ -32,6 +32,8 @@ pub struct ReplicationMode {
     usual_choices: &'static [(&'static str, &'static str)],
     pub offered: Offered,
     pub is_multi_leader: bool,
+    pub is_data_type: bool,
+    pub(crate) comparison_rank: Option<u8>,
 }
 
 /// The presets of all protocols, in the order of the menu. The first one that matches a run describes it.
@@ -89,6 +91,8 @@ impl ReplicationMode {
             usual_choices: preset.usual_choices,
             offered: preset.offered,
             is_multi_leader: preset.is_multi_leader,
+            is_data_type: preset.is_data_type,
+            comparison_rank: preset.comparison_rank,
         }
     }
 
@@ -243,7 +247,7 @@ pub fn current_among(session: &Session, nodes: u16) -> Option<&'static Replicati
     let replicas = replication_factor(session);
     // A data type says more than the way in which its state spreads.
     let matching = MODES.iter().filter(|mode| mode.is_set(session, nodes, replicas));
-    matching.min_by_key(|mode| !DATA_TYPES.contains(&mode.id))
+    matching.min_by_key(|mode| !mode.is_data_type)
 }
 
 /// The phrase for a run's mode, and the nearest real system. If no mode matches, both are the protocol's title.

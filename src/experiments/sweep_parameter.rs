@@ -9,6 +9,8 @@ use netsplit_protocols::partitioning;
 use netsplit_scenario::model::limits;
 use netsplit_scenario::model::settings::{self, Inner, Number, Setting, Visitor};
 use netsplit_scenario::model::{Overrides, Scenario};
+use netsplit_sim::layout::ShardSettings;
+use netsplit_sim::protocol::Settings as _;
 use netsplit_sim::protocol::{Parameter, Range};
 use netsplit_sim::setup::KeyPick;
 use netsplit_sim::time::Span;
@@ -140,7 +142,7 @@ pub fn parameters_of(scenario: &Scenario) -> Vec<SweepParameter> {
     }
     if let Some(split) = &scenario.partitioning {
         let all = scenario.nodes.len() as u16;
-        for parameter in split_parameters(scenario) {
+        for parameter in sharding_parameters(scenario) {
             parameters.push(of_parameter("split.", &parameter, all, split.parameters.get(parameter.id)));
         }
     }
@@ -270,10 +272,10 @@ fn protocol_parameters(scenario: &Scenario) -> Vec<Parameter> {
         .map_or_else(Vec::new, |entry| (entry.about)().parameters)
 }
 
-fn split_parameters(scenario: &Scenario) -> Vec<Parameter> {
+fn sharding_parameters(scenario: &Scenario) -> Vec<Parameter> {
     let scheme = scenario.partitioning.as_ref().and_then(|split| partitioning::find(&split.scheme));
     let own = scheme.map_or_else(Vec::new, |scheme| (scheme.about)().parameters);
-    [partitioning::layout::parameters(), own].concat()
+    [ShardSettings::parameters(), own].concat()
 }
 
 fn of_parameter(
@@ -350,7 +352,7 @@ fn set_protocol_or_sharding_parameter(scenario: &mut Scenario, id: &str, value: 
         if is_time { id.strip_suffix("_ms") == Some(parameter.id) } else { id == parameter.id }
     };
     if let Some(id) = id.strip_prefix("split.") {
-        let parameter = split_parameters(scenario).into_iter().find(|parameter| plain(id, parameter));
+        let parameter = sharding_parameters(scenario).into_iter().find(|parameter| plain(id, parameter));
         let nodes = scenario.nodes.len() as u16;
         if let (Some(parameter), Some(split)) = (parameter, &mut scenario.partitioning) {
             split.set(&parameter, raw(&parameter), nodes);

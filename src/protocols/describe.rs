@@ -1,34 +1,12 @@
-//! Helpers with which protocols and sharding schemes describe their parameters, contracts and state.
+//! Helpers with which protocols and sharding schemes describe their contracts and state.
 
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, Value, Version};
 use netsplit_sim::observe::caption::{Caption, Topic};
-use netsplit_sim::protocol::{Choice, Fault, Kind, Parameter, Range, Survives, Tolerance};
-use netsplit_sim::time::{Span, Time};
+use netsplit_sim::protocol::{Fault, Survives, Tolerance};
+use netsplit_sim::time::Time;
 
 type Text = &'static str;
-
-/// Builds a list of message, timer or note kinds from pairs of name and summary.
-pub(crate) fn kinds(of: &[(Text, Text)]) -> Vec<Kind> {
-    of.iter().map(|&(name, summary)| Kind { name, summary }).collect()
-}
-
-pub(crate) fn replicas(id: Text, title: Text, summary: Text, [least, spare, default]: [u64; 3]) -> Parameter {
-    Parameter { id, title, symbol: None, summary, range: Range::Replicas { least, spare, default } }
-}
-
-pub(crate) fn count(id: Text, title: Text, summary: Text, [least, most, default]: [u64; 3]) -> Parameter {
-    Parameter { id, title, symbol: None, summary, range: Range::Count { least, most, default } }
-}
-
-pub(crate) fn time(id: Text, title: Text, summary: Text, [least, most, default]: [Span; 3]) -> Parameter {
-    Parameter { id, title, symbol: None, summary, range: Range::Time { least, most, default } }
-}
-
-pub(crate) fn choice(id: Text, title: Text, summary: Text, default: u64, of: &[(Text, Text)]) -> Parameter {
-    let of = of.iter().map(|&(id, title)| Choice { id, title }).collect();
-    Parameter { id, title, symbol: None, summary, range: Range::Choice { of, default } }
-}
 
 pub(crate) fn tolerance(fault: Fault, survives: Survives, then: Text) -> Tolerance {
     Tolerance { fault, survives, then }

@@ -1,10 +1,8 @@
 //! Deliberate flaws: a protocol with one of its rules removed, to show why the rule exists.
 //!
-//! A protocol lists its flaws with [`flaws!`](crate::flaws!), makes `Flaw::parameter()` its last parameter, and puts
+//! A protocol lists its flaws with [`flaws!`](crate::flaws!), ends its settings with `..Flaw`, and puts
 //! `Flaw::ALL` in its profile. A flaw doesn't change the contract, so checkers and the fault search still look for
 //! violations of the usual guarantees.
-
-use netsplit_sim::protocol::{Choice, Parameter, Range};
 
 /// The id of the default choice, which is the correct protocol.
 pub const NONE: &str = "none";
@@ -32,54 +30,33 @@ pub enum Detection {
     Harmless,
 }
 
-/// The parameter `flaw`. Its value is 0 for no flaw, or the position in `flaws` counted from 1.
-pub fn parameter(flaws: impl IntoIterator<Item = Choice>) -> Parameter {
-    let none = Choice { id: NONE, title: "none" };
-    Parameter {
-        id: Parameter::FLAW,
-        title: "Deliberate flaw",
-        symbol: None,
-        summary: "Removes one rule from the protocol, to show why the rule exists. The protocol’s guarantees may then be violated.",
-        range: Range::Choice { of: [none].into_iter().chain(flaws).collect(), default: 0 },
-    }
-}
-
 /// Declares a protocol's `enum Flaw`. Each row is `Variant, "id", Detection, "title", "explanation";`, with the fields of
 /// [`Description`].
 #[macro_export]
 macro_rules! flaws {
     ($($name:ident, $id:literal, $detection:ident, $title:literal, $explanation:literal;)+) => {
-        /// The deliberate flaw that is switched on. `as u64` gives the value of the parameter.
-        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-        // A protocol doesn't have to export its flaws.
-        #[allow(unreachable_pub)]
-        pub enum Flaw {
-            /// The correct protocol.
-            #[default]
-            None,
-            $(#[doc = $explanation] $name,)+
+        ::netsplit_sim::choices! {
+            /// The deliberate flaw that is switched on.
+            #[derive(Default)]
+            // A protocol doesn't have to export its flaws.
+            #[allow(unreachable_pub)]
+            pub enum Flaw {
+                /// The correct protocol.
+                #[default]
+                None = "none" | "none",
+                $(#[doc = $explanation] $name = $id | $title,)+
+            }
         }
 
         #[allow(unreachable_pub)]
         impl Flaw {
-            /// Every flaw except `None`, in order.
+            /// Every flaw except `None`, in order. Only the profile names it, so that scenes don't download the explanations.
             pub const ALL: &[$crate::flaws::Description] = &[$($crate::flaws::Description {
                 id: $id,
                 title: $title,
                 explanation: $explanation,
                 detection: $crate::flaws::Detection::$detection,
             }),+];
-
-            /// The protocol's last parameter. It doesn't use `ALL`, so that scenes don't download the explanations.
-            pub fn parameter() -> ::netsplit_sim::protocol::Parameter {
-                $crate::flaws::parameter([$(::netsplit_sim::protocol::Choice { id: $id, title: $title }),+])
-            }
-
-            /// Reads the parameter at this index. A list that ends before it means no flaw.
-            pub fn at(parameters: &[u64], index: usize) -> Self {
-                let value = parameters.get(index).copied().unwrap_or(0);
-                [$(Self::$name),+].into_iter().find(|flaw| *flaw as u64 == value).unwrap_or(Self::None)
-            }
         }
     };
 }

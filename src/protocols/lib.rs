@@ -1,18 +1,19 @@
 //! The replication protocols, one module each. A protocol follows its paper, which its opening comment cites by section. It
 //! knows nothing about the page, and describes itself as plain data.
 //!
-//! Each protocol's folder has the same files, where they apply:
+//! Every protocol's folder has the same files, where they apply. Any others have parts of its algorithm.
 //!
 //! | file | content |
 //! |---|---|
-//! | `about` | its name, parameters, messages and timers ([`netsplit_sim::protocol::About`]) |
-//! | `contract` | its guarantees, the faults that they survive, and why it lacks the other guarantees |
-//! | `profile` | its menu entries, glossary and message costs, for the lab and the command line ([`profile`]) |
+//! | `mod` | its state, and its implementation of [`netsplit_sim::protocol::Protocol`] |
+//! | `settings` | its settings, each with its name, range, default and help |
+//! | `about` | its name, timers, notes, commands and refusals |
 //! | `message`, `disk` | its messages, and the state that survives a crash |
-//! | `captions` | the words on its arrows in a space-time diagram |
-//! | `view` | the state that the inspector shows |
+//! | `contract` | its [guarantees], the faults that they survive, and why it lacks the other guarantees |
+//! | `profile` | its menu entries, glossary and message costs, for the lab and the command line ([`profile`]) |
+//! | `view`, `captions` | its state on the map and in the State panel, and its words in a space-time diagram |
 //! | `portable` | how its data moves between shards ([`portable`]) |
-//! | `flaws` | the rules that the parameter `flaw` can remove ([`mod@flaws`]) |
+//! | `flaws` | the rules that the setting `flaw` can remove ([`mod@flaws`]) |
 //!
 //! To add a protocol, write its module, and add its `mod` line and its line in `register!` below.
 //! `docs/develop/add-a-protocol.md` walks through an example.
@@ -23,12 +24,14 @@ pub mod chain;
 mod describe;
 pub mod flaws;
 pub mod gossip;
+pub mod guarantees;
 pub mod lock;
 pub mod masking;
 pub mod partitioning;
 pub mod parts;
 pub mod paxos;
 pub mod portable;
+pub mod prelude;
 pub mod primary_backup;
 pub mod profile;
 pub mod quorum;
@@ -40,13 +43,11 @@ pub mod single_copy;
 pub mod supervision;
 mod texts;
 pub mod two_phase_commit;
-pub mod wording;
 
 use netsplit_sim::observe::watch::Source;
 
-pub use registry::{Entry, find, on_demand};
+pub use registry::{Build, Entry, find, on_demand};
 
-// Add new protocols at the end: a protocol's index is among the parameters of a sharded cluster.
 registry::register! {
     SINGLE_COPY = single_copy::SingleCopy, shardable;
     PRIMARY_BACKUP = primary_backup::PrimaryBackup, shardable;

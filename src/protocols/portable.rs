@@ -14,9 +14,10 @@ use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::protocol::{Context, Protocol};
+use netsplit_sim::protocol::{Context, Level, Protocol};
 use netsplit_sim::sharding::Membership;
 
+use crate::guarantees::Guarantees;
 use crate::supervision::{Standing, Supervision};
 
 /// A key, or `None` for the state that isn't tied to a key, such as remembered requests. `None` sorts first.
@@ -25,14 +26,14 @@ pub type Part = Option<Key>;
 pub type Parcels<P> = OrderedMap<Part, Rc<<P as Portable>::Parcel>>;
 
 /// A protocol whose replicas can be packed and unpacked.
-pub trait Portable: Protocol {
+pub trait Portable: Protocol<Settings: Guarantees> {
     /// A replica's data for one part. It includes versions, siblings, causal histories and remembered
     /// requests, so that the new shard responds as the old one would have.
     type Parcel: Clone + Hash + 'static;
 
     /// How many members have to be sealed so that the others can complete neither reads nor writes, and the
     /// sealed ones together hold every acknowledged write. This is at least a majority.
-    fn sealed_by(parameters: &[u64], members: u16) -> u16;
+    fn sealed_by(settings: &Self::Settings, members: u16) -> u16;
 
     /// Exports one part, or returns `None` if the replica has no data for it. Entries that aren't known to be
     /// committed are included, because they may have been acknowledged.
@@ -51,16 +52,16 @@ pub trait Portable: Protocol {
     fn unpack(
         me: NodeId,
         members: u16,
-        parameters: &[u64],
+        settings: &Self::Settings,
         generation: u32,
         parcels: &Parcels<Self>,
-    ) -> Self::Stable;
+    ) -> Self::Disk;
 
     fn bytes(parcel: &Self::Parcel) -> u32;
 
     /// Whether a group accepts a command. A command that changes the members would make [`Self::sealed_by`]
     /// wrong.
-    fn allows(_command: u8) -> bool {
+    fn allows(_command: Self::Command) -> bool {
         true
     }
 
@@ -69,7 +70,12 @@ pub trait Portable: Protocol {
         false
     }
 
-    /// Whether this replica can complete an operation that it doesn't [forward](Protocol::forwards), if it can exchange messages
+    /// Whether this replica would pass a request on to another member, or redirect its client, instead of executing it.
+    fn forwards(&self, _call: Call, _level: Level) -> bool {
+        false
+    }
+
+    /// Whether this replica can complete an operation that it doesn't [forward](Self::forwards), if it can exchange messages
     /// with only the members in `reached`, which include itself. The lab shows a shard as unavailable if no replica can.
     fn completes(&self, _call: Call, _reached: Nodes) -> bool {
         true
@@ -83,7 +89,7 @@ pub trait Portable: Protocol {
 
     /// How the controller changes the group's members, or `None` if it doesn't. Such a group must complete no operation without
     /// its current leader, because a handover seals only that replica.
-    fn supervision(_parameters: &[u64]) -> Option<Supervision> {
+    fn supervision(_settings: &Self::Settings) -> Option<Supervision> {
         None
     }
 

@@ -7,13 +7,14 @@ use std::rc::Rc;
 use std::sync::OnceLock;
 
 use netsplit_sim::cluster::Cluster;
-use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{About, Consistency, Contract, Fault, Needs, Promise, Survives};
+use netsplit_sim::protocol::{About, Configuration, Described};
 use netsplit_sim::setup::Setup;
 
 use crate::Entry;
-use crate::describe::{choice, kinds, tolerance};
+use crate::describe::tolerance;
+use crate::prelude::*;
 use crate::profile::{Offered, Preset, Profile};
+use crate::registry::Texts;
 
 /// The protocol's name in a scenario.
 pub const ID: &str = "script";
@@ -48,7 +49,7 @@ pub struct Program {
 }
 
 /// See [`Entry::build`].
-pub type Build = dyn Fn(&Setup, &[u64]) -> Cluster;
+pub type Build = dyn Fn(&Setup, &Configuration) -> Cluster;
 
 /// Fails only if the engine can't run. An error in the script itself ends its run.
 pub type Prepare = fn(&Script, &Setup) -> Result<Program, String>;
@@ -64,16 +65,16 @@ pub fn provided() -> Option<Prepare> {
     PREPARE.get().copied()
 }
 
-pub static ENTRY: Entry = Entry {
-    index: crate::COUNT as u16,
+pub static ENTRY: Entry = Entry::new::<Settings>(
+    crate::COUNT as u16,
     about,
-    build: |_, _| unreachable!("a script's cluster is built by its program"),
-    sharded: None,
-    contract,
-    calls: |_| vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add],
-};
+    |_, _| unreachable!("a script's cluster is built by its program"),
+    &PROFILE,
+);
 
-pub(crate) static PROFILE: Profile = Profile {
+pub(crate) static TEXTS: Texts = Texts::of::<Settings>(&PROFILE);
+
+static PROFILE: Profile = Profile {
     presets: &[Preset {
         id: ID,
         phrase: "a custom protocol",
@@ -83,76 +84,95 @@ pub(crate) static PROFILE: Profile = Profile {
         min_replicas: 1,
         ..Preset::DEFAULT
     }],
-    why_not_guaranteed: |_, _, _| Some("This guarantee isn't part of the script's goal."),
     ..Profile::DEFAULT
+};
+
+settings! {
+    pub struct Settings {
+        /// The guarantee that the script aims for. The checks test it, but it doesn't change the run.
+        goal: Goal = choice("Goal", Goal::None),
+        /// Whether the goal also holds if clients retry, or if the network duplicates their requests.
+        repeated_requests: Repeats = choice("Repeated requests", Repeats::Unhandled),
+    }
+}
+
+choices! {
+    pub enum Goal {
+        None = "none" | "none",
+        Convergence = "convergence" | "convergence",
+        Session = "session" | "session guarantees and convergence",
+        Linearizability = "linearizability" | "linearizability",
+    }
+}
+
+choices! {
+    pub enum Repeats {
+        Unhandled = "unhandled" | "not handled",
+        Handled = "handled" | "handled",
+    }
+}
+
+kinds! {
+    #[derive(Clone, Copy, Debug)]
+    pub enum TimerKind {
+        /// A timer from node.after, node.every or node.sleep.
+        Timer,
+        /// The timeout of node.ask or node.gather.
+        Timeout,
+    }
+}
+
+pub const NAME: Name = Name {
+    id: ID,
+    title: "Custom protocol",
+    summary: "Each node runs a script that is written in JavaScript.",
+    paper: "None",
 };
 
 /// The description without any messages or commands.
 pub fn about() -> About {
-    About {
-        id: ID,
-        title: "Custom protocol",
-        summary: "Each node runs a script that is written in JavaScript.",
-        paper: "None",
-        parameters: vec![
-            choice(
-                GOAL,
-                "Goal",
-                "The guarantee that the script aims for. The checks test it, but it doesn't change the run.",
-                0,
-                &[
-                    ("none", "none"),
-                    ("convergence", "convergence"),
-                    ("session", "session guarantees and convergence"),
-                    ("linearizability", "linearizability"),
-                ],
-            ),
-            choice(
-                REPEATS,
-                "Repeated requests",
-                "Whether the goal also holds if clients retry, or if the network duplicates their requests.",
-                0,
-                &[("unhandled", "not handled"), ("handled", "handled")],
-            ),
-        ],
-        messages: Vec::new(),
-        timers: kinds(&[
-            ("Timer", "A timer from node.after, node.every or node.sleep."),
-            ("Timeout", "The timeout of node.ask or node.gather."),
-        ]),
-        notes: Vec::new(),
-        commands: Vec::new(),
-        transactions: false,
-    }
+    About { parameters: Settings::parameters(), timers: TimerKind::KINDS.to_vec(), ..About::named(NAME) }
 }
 
-/// The author's goal. Unlike the contract of a built-in protocol, it hasn't been tested.
-fn contract(parameters: &[u64], _nodes: u16) -> Contract {
-    use Promise::{Converges, Linearizable, MonotonicReads, NoLostWrites, ReadYourWrites};
-    let (consistency, promises) = match parameters.first() {
-        Some(1) => (Consistency::Eventual, vec![Converges]),
-        Some(2) => (Consistency::Eventual, vec![ReadYourWrites, MonotonicReads, Converges]),
-        Some(3) => {
-            (Consistency::Linearizable, vec![Linearizable, ReadYourWrites, MonotonicReads, NoLostWrites])
+impl Guarantees for Settings {
+    /// The author's goal. Unlike the contract of a built-in protocol, it hasn't been tested.
+    fn contract(&self, _nodes: u16) -> Contract {
+        use Promise::{Converges, Linearizable, MonotonicReads, NoLostWrites, ReadYourWrites};
+        let (consistency, promises) = match self.goal {
+            Goal::None => (Consistency::None, Vec::new()),
+            Goal::Convergence => (Consistency::Eventual, vec![Converges]),
+            Goal::Session => (Consistency::Eventual, vec![ReadYourWrites, MonotonicReads, Converges]),
+            Goal::Linearizability => {
+                (Consistency::Linearizable, vec![Linearizable, ReadYourWrites, MonotonicReads, NoLostWrites])
+            }
+        };
+        let of = |fault| match fault {
+            Fault::Retry | Fault::Duplication if self.repeated_requests == Repeats::Unhandled => {
+                tolerance(fault, Survives::None, "The script may apply a repeated request twice.")
+            }
+            Fault::Wipe | Fault::Lie => {
+                tolerance(fault, Survives::None, "This isn't part of the script's goal.")
+            }
+            _ => tolerance(fault, Survives::Any, "The script has to handle this."),
+        };
+        let needs = Needs::Roles("the nodes that the script waits for");
+        Contract {
+            consistency,
+            durability: "An acknowledged write is only as safe as the script makes it.",
+            reads: needs,
+            writes: needs,
+            promises,
+            tolerances: Fault::ALL.map(of).to_vec(),
+            overwrites: false,
+            by_hand: Vec::new(),
         }
-        _ => (Consistency::None, Vec::new()),
-    };
-    let of = |fault| match fault {
-        Fault::Retry | Fault::Duplication if parameters.get(1) != Some(&1) => {
-            tolerance(fault, Survives::None, "The script may apply a repeated request twice.")
-        }
-        Fault::Wipe | Fault::Lie => tolerance(fault, Survives::None, "This isn't part of the script's goal."),
-        _ => tolerance(fault, Survives::Any, "The script has to handle this."),
-    };
-    let needs = Needs::Roles("the nodes that the script waits for");
-    Contract {
-        consistency,
-        durability: "An acknowledged write is only as safe as the script makes it.",
-        reads: needs,
-        writes: needs,
-        promises,
-        tolerances: Fault::ALL.map(of).to_vec(),
-        overwrites: false,
-        by_hand: Vec::new(),
+    }
+
+    fn calls(&self) -> Vec<CallKind> {
+        vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add]
+    }
+
+    fn why_not_guaranteed(&self, _nodes: u16, _promise: Promise) -> Option<&'static str> {
+        Some("This guarantee isn't part of the script's goal.")
     }
 }

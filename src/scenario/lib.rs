@@ -42,4 +42,4 @@ pub use metrics::{Metric, Metrics, Point, WriteVisibility};
 pub use model::Scenario;
 pub use problem::Problem;
 pub use session::runner::Runner;
-pub use session::{CheckResults, Session};
+pub use session::{CheckResults, PlayedRun, Session};

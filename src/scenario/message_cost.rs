@@ -131,7 +131,7 @@ fn scenario(entry: &Entry, nodes: u16, parameters: &[(&str, CostValue)]) -> Scen
         ..Client::new("c1", Position::default())
     });
     let defaults: Vec<u64> = about.parameters.iter().map(|p| p.range.default_value(nodes)).collect();
-    let calls = (entry.calls)(&defaults);
+    let calls = (entry.calls)(&defaults.into());
     let (key, value) = (Key(0), Value::FRESH);
     let write = if calls.contains(&CallKind::Write) {
         Call::Write { key, value }
@@ -145,7 +145,7 @@ fn scenario(entry: &Entry, nodes: u16, parameters: &[(&str, CostValue)]) -> Scen
         let action = if about.transactions {
             scenario.keys = 2;
             Action::Ask(ClientId(0), Many::Pair { first: key, second: Key(1) })
-        } else if entry.purpose() == Purpose::Consensus {
+        } else if entry.purpose == Purpose::Consensus {
             // A key can be written only once.
             scenario.keys = n as u32 + 1;
             Action::Operate(ClientId(0), Call::Write { key: Key(n as u32), value })

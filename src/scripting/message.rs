@@ -6,7 +6,7 @@ use std::rc::Rc;
 use netsplit_sim::frame::KeyView;
 use netsplit_sim::ids::{OpId, Value};
 use netsplit_sim::observe::caption::{Caption, Topic};
-use netsplit_sim::protocol::Label;
+use netsplit_sim::protocol::{self, Label, Listed};
 
 use crate::{numbers, texts};
 
@@ -36,8 +36,10 @@ impl Hash for Message {
     }
 }
 
-impl Message {
-    pub(crate) fn label(&self) -> Label {
+impl protocol::Message for Message {
+    type Kind = Listed;
+
+    fn label(&self) -> Label {
         Label {
             kind: self.label,
             bytes: HEADER_BYTES + self.body.as_ref().map_or(0, |body| body.len() as u32),
@@ -46,16 +48,16 @@ impl Message {
         }
     }
 
-    pub(crate) fn caption(&self) -> Caption {
+    fn caption(&self) -> Option<Caption> {
         let (topic, word) =
             if self.is_reply { (Topic::Acknowledgement, texts::REPLY) } else { (Topic::Plain, self.kind) };
-        match self.write {
+        Some(match self.write {
             Some(write) => Caption { topic, ..Caption::carrying(word, write.value) },
             None => Caption::word(topic, word),
-        }
+        })
     }
 
-    pub(crate) fn forge(&mut self, value: Value) {
+    fn forge(&mut self, value: Value) {
         self.body = self.body.as_deref().map(|body| numbers::forged(body, value).into());
         self.write.iter_mut().for_each(|write| write.value = value);
     }

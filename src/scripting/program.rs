@@ -7,7 +7,7 @@ use netsplit_protocols::scripted::{self, Script};
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::{Endpoint, NodeId};
-use netsplit_sim::protocol::{About, Command, Kind};
+use netsplit_sim::protocol::{About, Command, Configuration, Kind};
 use netsplit_sim::setup::Setup;
 use serde_json::{Value, json};
 
@@ -67,10 +67,10 @@ pub(crate) fn prepare(script: &Script, setup: &Setup) -> Result<scripted::Progra
     }
     let (about, calls, program) = (program.about(), program.calls.clone(), Rc::new(program));
     let description = about.clone();
-    let build = move |setup: &Setup, parameters: &[u64]| {
+    let build = move |setup: &Setup, configuration: &Configuration| {
         let disks = vec![Disk::of(Rc::clone(&program)); setup.nodes.len()];
         let description = description.clone();
-        Cluster::with_disks::<Scripted>(setup, parameters, disks).described(move || description.clone())
+        Cluster::with_disks::<Scripted>(setup, configuration, disks).described(move || description.clone())
     };
     Ok(scripted::Program { about, calls, build: Rc::new(build) })
 }
@@ -94,8 +94,8 @@ impl Program {
     }
 
     fn about(&self) -> About {
-        let sent = self.kinds.iter().map(|name| Kind { name, summary: texts::MESSAGE_SUMMARY });
-        let reply = |name| Kind { name: intern(&texts::reply_kind(name)), summary: texts::REPLY_SUMMARY };
+        let sent = self.kinds.iter().map(|name| Kind::new(name, texts::MESSAGE_SUMMARY));
+        let reply = |name| Kind::new(intern(&texts::reply_kind(name)), texts::REPLY_SUMMARY);
         About {
             messages: sent.chain(self.kinds.iter().map(reply)).collect(),
             commands: MOVES[..if self.has_moves { self.shards() } else { 0 }].to_vec(),

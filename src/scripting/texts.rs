@@ -1,11 +1,15 @@
 //! The texts about scripts that users read.
 
-netsplit_texts::texts! {
-    // These reasons are part of the run hash.
-    NO_HANDLER = "the script has no handler for this kind of request";
-    REFUSED = "the script refused the request";
-    GAVE_UP = "the script gave up";
+netsplit_sim::refusals! {
+    /// These reasons are part of the run hash.
+    pub(crate) enum Refusal {
+        NoHandler = "the script has no handler for this kind of request",
+        Refused = "the script refused the request",
+        GaveUp = "the script gave up",
+    }
+}
 
+netsplit_texts::texts! {
     failed(node, message) = "{node} failed: {message}";
     failed_on_line(node, line, message) = "{node} failed on line {line}: {message}";
     INVALID_EFFECT = "The script produced an invalid effect. Has it changed a built-in object, such as JSON or Array.prototype?";

@@ -3,6 +3,7 @@
 use crate::faults::edit::{MessageEdit, Messages, Timers};
 use crate::history::{Call, Many};
 use crate::ids::{ClientId, Endpoint, Key, MessageId, NodeId, SiteId};
+use crate::protocol::Configuration;
 use crate::setup::{LinkQuality, Pace, Position};
 use crate::sites::SiteAction;
 use crate::time::Span;
@@ -70,8 +71,8 @@ pub enum Action {
     Reshape(Reshape),
     /// Change when a client sends.
     SetPace(ClientId, Pace),
-    /// Change protocol parameters, on one node or on all. In the order of [`crate::protocol::About::parameters`].
-    Configure(Option<NodeId>, Vec<u64>),
+    /// Change protocol parameters, on one node or on all.
+    Configure(Option<NodeId>, Configuration),
     /// Do nothing, but leave an event in the trace. It replaces a step that can't be applied when its time comes.
     Skip,
 }

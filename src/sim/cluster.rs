@@ -45,7 +45,7 @@ use crate::observe::service::RecordedSurvey;
 use crate::observe::stamp::Stamps;
 use crate::observe::watch;
 use crate::protocol::{
-    About, Effects, Environment, HandlerError, Joining, Protocol, TimerId, TimerSlots, Token,
+    About, Configuration, Effects, Environment, HandlerError, Joining, Protocol, TimerId, TimerSlots, Token,
 };
 use crate::queue::{Due, Queue};
 use crate::replicas::{Replicas, ReplicasOf, Task};
@@ -178,16 +178,21 @@ pub struct Checkpoint {
 
 impl Cluster {
     /// A cluster that runs `P`, with all nodes started.
-    pub fn new<P: Protocol>(setup: &Setup, parameters: &[u64]) -> Self {
-        Self::with_disks::<P>(setup, parameters, vec![P::Stable::default(); setup.nodes.len()])
+    pub fn new<P: Protocol>(setup: &Setup, configuration: &Configuration) -> Self {
+        Self::with_disks::<P>(setup, configuration, vec![P::Disk::default(); setup.nodes.len()])
     }
 
     /// Like [`Self::new`], but the nodes start with these disks, so that a test can begin in a given state.
-    pub fn with_disks<P: Protocol>(setup: &Setup, parameters: &[u64], disks: Vec<P::Stable>) -> Self {
+    pub fn with_disks<P: Protocol>(
+        setup: &Setup,
+        configuration: &Configuration,
+        disks: Vec<P::Disk>,
+    ) -> Self {
         assert_eq!(disks.len(), setup.nodes.len(), "one disk for each node");
-        let group = setup.nodes.iter().filter(|node| !node.spare || P::JOINING != Joining::ReadReplicas);
-        let replicas = ReplicasOf::<P>::new(disks, group.count() as u16);
-        Self::of(Box::new(replicas), P::about, P::JOINING, setup, parameters)
+        let group =
+            setup.nodes.iter().filter(|node| !node.spare || P::ABILITIES.joining != Joining::ReadReplicas);
+        let replicas = ReplicasOf::<P>::new(disks, group.count() as u16, configuration);
+        Self::of(Box::new(replicas), About::of::<P>, P::ABILITIES.joining, setup, configuration)
     }
 
     fn of(
@@ -195,9 +200,11 @@ impl Cluster {
         about: fn() -> About,
         joining: Joining,
         setup: &Setup,
-        parameters: &[u64],
+        configuration: &Configuration,
     ) -> Self {
-        let nodes = (0..setup.nodes.len()).map(|n| Node::new(setup, NodeId(n as u16), parameters)).collect();
+        let configuration = Rc::new(configuration.clone());
+        let nodes =
+            (0..setup.nodes.len()).map(|n| Node::new(setup, NodeId(n as u16), &configuration)).collect();
         let clients = (setup.clients.iter().enumerate())
             .map(|(c, client)| {
                 let mut new = Client::new(setup.seed, ClientId(c as u16), setup.keys, client.clone());
@@ -570,10 +577,7 @@ impl Cluster {
 
     fn handle(&mut self, id: NodeId, work: Work) {
         match work {
-            Work::Configuration { cause } => {
-                let parameters = self.state.nodes[id.index()].parameters.clone();
-                self.handle_task(id, cause, None, Task::Configure(&parameters));
-            }
+            Work::Configuration { cause } => self.handle_task(id, cause, None, Task::Configure),
             Work::Command { command, target, cause } => {
                 self.command(id, command, target, cause);
             }

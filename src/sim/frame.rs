@@ -1,8 +1,11 @@
 //! What a viewer sees at one instant: plain data in the words of the page.
 
+use std::rc::Rc;
+
 use crate::action::Lie;
 use crate::ids::{ClientId, Endpoint, Key, MessageId, NodeId, OpId, SiteId, Value, Version};
 use crate::observe::stamp::Stamp;
+use crate::protocol::Configuration;
 use crate::protocol::TimerId;
 use crate::setup::{LinkQuality, Position};
 use crate::sharding::ShardingView;
@@ -116,7 +119,7 @@ pub struct NodeFrame {
     /// The share of the run that it was working, 0 to 1.
     pub utilisation: f64,
     /// They may differ between nodes.
-    pub parameters: Vec<u64>,
+    pub configuration: Rc<Configuration>,
     /// What its replica says of itself. For a crashed node, what its disk holds.
     pub replica: ReplicaView,
     /// Of the state that `replica` tells of.
@@ -156,6 +159,10 @@ pub struct ReplicaView {
     pub byzantine_limit: Option<ByzantineLimit>,
     /// Whether its values are its own, such as a balance, and so aren't meant to equal those of other nodes.
     pub has_own_values: bool,
+    /// Whether a step of the node's clock moves its timers. Correct protocols use a monotonic clock, so only a flaw sets this.
+    pub has_wall_clock_timers: bool,
+    /// What becomes of something that a person asked of this node if it crashes now, in words.
+    pub unfinished: Option<&'static str>,
 }
 
 /// Tolerating f Byzantine nodes takes more than `factor` × f nodes.

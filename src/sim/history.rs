@@ -1,6 +1,7 @@
 //! The history: what the clients saw, and nothing else. It is all that a checker may judge by.
 
 use crate::ids::{ClientId, EventId, Key, NodeId, OpId, Value, Version};
+use crate::reasons::Reason;
 use crate::time::Time;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -227,12 +228,17 @@ pub enum Outcome {
     /// A compare-and-set found another value and wrote nothing.
     NotSwapped,
     /// Refused, surely without effect. With the reason.
-    Refused(&'static str),
+    Refused(Reason),
     /// The client can't know whether it took effect, now or ever. Why, in words.
-    Unknown(&'static str),
+    Unknown(Reason),
 }
 
 impl Outcome {
+    /// Whether the request failed because of its node's situation, rather than because of what it asked for.
+    pub fn is_unavailable(self) -> bool {
+        matches!(self, Self::Unknown(_)) || matches!(self, Self::Refused(why) if why.suggests_another_node())
+    }
+
     /// Whether the client got an answer. A compare-and-set that found another value counts.
     pub fn is_success(self) -> bool {
         matches!(self, Self::Read(_) | Self::Values(_) | Self::Written | Self::Swapped | Self::NotSwapped)

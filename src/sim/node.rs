@@ -7,6 +7,7 @@ use crate::action::{Lie, Reshape};
 use crate::frame::Status;
 use crate::ids::{EventId, NodeId};
 use crate::observe::stamp::Stamp;
+use crate::protocol::Configuration;
 use crate::protocol::{Effects, Load, TimerId};
 use crate::random::{Purpose, Random, stream};
 use crate::setup::{NodeSetup, Setup};
@@ -29,7 +30,7 @@ pub(crate) enum Work {
 #[derive(Clone)]
 pub(crate) struct Node {
     pub(crate) setup: NodeSetup,
-    pub(crate) parameters: Vec<u64>,
+    pub(crate) configuration: Rc<Configuration>,
     /// Whether it has not crashed. It may be paused.
     pub(crate) runs: bool,
     pub(crate) paused: bool,
@@ -61,7 +62,7 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(crate) fn new(setup: &Setup, id: NodeId, parameters: &[u64]) -> Self {
+    pub(crate) fn new(setup: &Setup, id: NodeId, configuration: &Rc<Configuration>) -> Self {
         let clock = Clock {
             since: Time::ZERO,
             ahead_ns: setup.nodes[id.index()].clock_skew_ns,
@@ -69,7 +70,7 @@ impl Node {
         };
         Self {
             setup: setup.nodes[id.index()].clone(),
-            parameters: parameters.to_vec(),
+            configuration: Rc::clone(configuration),
             runs: false,
             paused: false,
             clock,

@@ -20,8 +20,11 @@ use crate::ids::{Key, NodeId, OpId, Value};
 use crate::observe::caption::{Caption, Lane};
 use crate::observe::lost_writes::Written;
 use crate::observe::service::{RecordedSurvey, Surroundings};
-use crate::protocol::{Ask, Ballot, Context, Environment, Label, Outbox, Protocol, Request, Weighed};
-use crate::protocol::{HealthCheck, Load, MemberChange, NextStep, Readiness, Token};
+use crate::protocol::{
+    Ask, Ballot, Carries, Commands, Configuration, Context, Described, Environment, HealthCheck, Label, Load,
+    MemberChange, Message, NextStep, Order, Outbox, Place, Protocol, Readiness, Request, Settings, Token,
+    Weighed,
+};
 use crate::sharding::{ControllerStatus, ShardMap};
 
 /// A handle to the content of a message between replicas. It is valid until the message is handled or
@@ -40,18 +43,21 @@ pub(crate) enum Task<'a> {
     Ask(Ask),
     Message(NodeId, MessageSlot),
     Timer(u32),
-    Configure(&'a [u64]),
+    Configure,
     Command(u8, Option<NodeId>),
     Reshape(u32, &'a Reshape),
 }
 
 pub(crate) trait Replicas: Any {
     fn boxed_clone(&self) -> Box<dyn Replicas>;
+    /// The node gets these settings when it boots, or with [`Task::Configure`].
+    fn configure(&mut self, node: NodeId, configuration: &Configuration);
     /// Restarts a node from its disk.
-    fn boot(&mut self, node: NodeId, parameters: &[u64]);
+    fn boot(&mut self, node: NodeId);
     /// Whether clients send each request to every node. If so, [`Self::weigh`] combines the responses.
     fn asks_all(&self) -> bool;
-    fn weigh(&self, ballot: &Ballot<'_>) -> Option<Weighed>;
+    /// The client uses the settings of the node that it asked first.
+    fn weigh(&self, first: NodeId, ballot: &Ballot<'_>) -> Option<Weighed>;
     /// Runs a handler of a running replica, and adds its effects to the environment.
     fn handle(&mut self, node: NodeId, task: Task<'_>, environment: Environment<'_>);
     /// Tells a running node's stable state that its sync has completed.
@@ -65,7 +71,7 @@ pub(crate) trait Replicas: Any {
     fn restore_state(&mut self, node: NodeId);
     /// Adds a message's content to the run hash.
     fn digest(&self, slot: MessageSlot, digest: &mut Digest);
-    /// See [`Protocol::carries`].
+    /// See [`Message::carries`].
     fn carries(&self, slot: MessageSlot, each: &mut dyn FnMut(OpId));
     /// Replaces every value in a message, and returns the new label.
     fn forge(&mut self, slot: MessageSlot, value: Value) -> Label;
@@ -76,12 +82,12 @@ pub(crate) trait Replicas: Any {
     fn controller(&self, node: NodeId) -> Option<ControllerStatus>;
     /// `None` unless the node is running in a sharded cluster.
     fn shard_map(&self, node: NodeId) -> Option<&Rc<ShardMap>>;
-    /// See [`Protocol::forwards`]. The node must be running.
+    /// See [`crate::protocol::Host`]. The node must be running.
     fn forwards(&self, node: NodeId, request: &Request) -> bool;
     /// See [`Protocol::readiness`]. The node must be running.
     fn readiness(&self, node: NodeId, check: &HealthCheck) -> Readiness;
     fn is_forwarded_request(&self, slot: MessageSlot) -> bool;
-    /// See [`Protocol::load`]. The node must be running.
+    /// See [`crate::protocol::Host`]. The node must be running.
     fn load(&self, node: NodeId, slot: MessageSlot) -> Load;
 
     /// Copies a message.
@@ -90,34 +96,26 @@ pub(crate) trait Replicas: Any {
     fn discard(&mut self, slot: MessageSlot);
     /// Describes a node's replica. For a crashed node, it describes the replica that would boot from its
     /// disk. Only the first `keys` keys and the quiet one are considered for [`ReplicaView::foreign_keys`].
-    fn view(&self, node: NodeId, parameters: &[u64], keys: u32, view: &mut ReplicaView);
-    fn inspect(&self, node: NodeId, parameters: &[u64], inspection: &mut Inspection);
-    fn lane(&self, node: NodeId, parameters: &[u64], key: Key) -> Lane;
+    fn view(&self, node: NodeId, keys: u32, view: &mut ReplicaView);
+    fn inspect(&self, node: NodeId, inspection: &mut Inspection);
+    fn lane(&self, node: NodeId, key: Key) -> Lane;
     /// The reason why no replica leads a majority. `works` says whether a node is up, and `carries` says
     /// whether messages get from one node to another.
-    fn leaderless(
-        &self,
-        works: &dyn Fn(NodeId) -> bool,
-        carries: &dyn Fn(NodeId, NodeId) -> bool,
-    ) -> Option<Leaderless>;
-    /// See [`Protocol::next_step`].
+    fn leaderless(&self, works: &dyn Fn(NodeId) -> bool, carries: Carries<'_>) -> Option<Leaderless>;
+    /// See [`crate::protocol::Abilities::next_step`].
     fn next_step(&self, works: &dyn Fn(NodeId) -> bool, change: MemberChange, settled: Nodes) -> NextStep;
-    /// See [`Protocol::survey`].
+    /// See [`crate::protocol::Host::survey`].
     fn survey(&self, surroundings: &Surroundings<'_>) -> Option<RecordedSurvey>;
     /// Whether a node is running and is responsible for storing a key.
     fn keeps_key(&self, node: NodeId, key: Key) -> bool;
     /// Removes the writes that a node's disk stores from the list.
-    fn remove_stored(&self, node: NodeId, parameters: &[u64], writes: &mut Vec<Written>);
+    fn remove_stored(&self, node: NodeId, writes: &mut Vec<Written>);
     /// Whether a node is running and its disk stores a write.
     fn keeps(&self, node: NodeId, written: &Written) -> bool;
     /// The same, but a node that is down is judged by its disk.
-    fn keeps_on_disk(&self, node: NodeId, parameters: &[u64], written: &Written) -> bool;
+    fn keeps_on_disk(&self, node: NodeId, written: &Written) -> bool;
     /// Whether any running node could restore a write from its memory.
     fn has_in_memory(&self, written: &Written) -> bool;
-    /// Describes what would happen to a user's unfinished command if the node crashed now.
-    fn unfinished(&self, node: NodeId) -> Option<&'static str>;
-    /// Whether a node is running, and a step of its clock moves its timers.
-    fn has_wall_clock_timers(&self, node: NodeId) -> bool;
     fn footprint(&self) -> usize;
 }
 
@@ -132,7 +130,8 @@ impl Clone for Box<dyn Replicas> {
 pub(crate) struct ReplicasOf<P: Protocol> {
     /// The replicas, indexed by node. A crashed node has `None`.
     running: Vec<Option<P>>,
-    disks: Vec<P::Stable>,
+    disks: Vec<P::Disk>,
+    settings: Vec<Rc<P::Settings>>,
     /// The number of nodes that [`Protocol::boot`] gets.
     group_size: u16,
     before: Option<P>,
@@ -162,6 +161,10 @@ impl<M> MessageStore<M> {
         MessageSlot(place)
     }
 
+    fn get(&self, slot: MessageSlot) -> &M {
+        self.kept[slot.0 as usize].as_ref().expect(KEPT)
+    }
+
     fn take(&mut self, slot: MessageSlot) -> M {
         self.free.push(slot.0);
         self.kept[slot.0 as usize].take().expect(KEPT)
@@ -170,9 +173,10 @@ impl<M> MessageStore<M> {
 
 impl<P: Protocol> ReplicasOf<P> {
     /// Creates a cluster's replicas with these disks. All nodes start out down.
-    pub(crate) fn new(disks: Vec<P::Stable>, group_size: u16) -> Self {
+    pub(crate) fn new(disks: Vec<P::Disk>, group_size: u16, configuration: &Configuration) -> Self {
         Self {
             running: vec![None; disks.len()],
+            settings: vec![Rc::new(P::Settings::read(configuration)); disks.len()],
             disks,
             group_size,
             before: None,
@@ -191,12 +195,12 @@ impl<P: Protocol> ReplicasOf<P> {
         all.map(|(node, replica)| replica.as_ref().filter(|_| works(node))).collect()
     }
 
-    fn with_replica(&self, node: NodeId, parameters: &[u64], look: impl FnOnce(&P)) {
+    fn with_replica(&self, node: NodeId, look: impl FnOnce(&P)) {
         match self.replica(node) {
             Some(running) => look(running),
             None => {
                 let disk = self.disks[node.index()].clone();
-                look(&P::boot(node, self.group_size, parameters, disk));
+                look(&P::boot(node, self.group_size, &self.settings[node.index()], disk));
             }
         }
     }
@@ -207,17 +211,21 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
         Box::new(self.clone())
     }
 
-    fn boot(&mut self, node: NodeId, parameters: &[u64]) {
+    fn configure(&mut self, node: NodeId, configuration: &Configuration) {
+        self.settings[node.index()] = Rc::new(P::Settings::read(configuration));
+    }
+
+    fn boot(&mut self, node: NodeId) {
         let disk = std::mem::take(&mut self.disks[node.index()]);
-        self.running[node.index()] = Some(P::boot(node, self.group_size, parameters, disk));
+        self.running[node.index()] = Some(P::boot(node, self.group_size, &self.settings[node.index()], disk));
     }
 
     fn asks_all(&self) -> bool {
-        P::ASKS_ALL
+        const { P::ABILITIES.weigh.is_some() }
     }
 
-    fn weigh(&self, ballot: &Ballot<'_>) -> Option<Weighed> {
-        P::weigh(ballot)
+    fn weigh(&self, first: NodeId, ballot: &Ballot<'_>) -> Option<Weighed> {
+        P::ABILITIES.weigh?(&self.settings[first.index()], ballot)
     }
 
     fn handle(&mut self, node: NodeId, task: Task<'_>, environment: Environment<'_>) {
@@ -234,13 +242,19 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
                 let timer = self.timers[slot as usize].expect("a timer that was set says something");
                 replica.on_timer(timer, &mut context);
             }
-            Task::Configure(parameters) => replica.on_configure(parameters, &mut context),
-            Task::Command(command, target) => replica.on_command(command, target, &mut context),
-            Task::Reshape(number, change) => replica.on_reshape(number, change, &mut context),
+            Task::Configure => {
+                replica.on_order(Order::Configure(&*self.settings[node.index()]), &mut context)
+            }
+            Task::Command(index, target) => {
+                if let Some(command) = P::Command::at(index) {
+                    replica.on_order(Order::Command(command, target), &mut context);
+                }
+            }
+            Task::Reshape(number, change) => replica.on_order(Order::Reshape(number, change), &mut context),
         }
         let Context { environment: Environment { effects, .. }, outbox } = context;
         for (to, message) in outbox.sends.drain(..) {
-            let label = P::label(&message);
+            let label = message.label();
             effects.sends.push((to, self.messages.put(message), label));
         }
         for (after, timer, id) in outbox.timers.drain(..) {
@@ -249,17 +263,17 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
                 self.timers.resize(slot + 1, None);
             }
             self.timers[slot] = Some(timer);
-            effects.timers.push((after, id, P::timer_label(timer)));
+            effects.timers.push((after, id, timer.kind()));
         }
     }
 
     fn synced(&mut self, node: NodeId) {
-        self.running[node.index()].as_mut().expect(RUNS).stable().synced();
+        self.running[node.index()].as_mut().expect(RUNS).disk().synced();
     }
 
     fn crash(&mut self, node: NodeId, loses_unsynced: bool) {
         let disk = &mut self.disks[node.index()];
-        *disk = std::mem::take(self.running[node.index()].take().expect(RUNS).stable());
+        *disk = std::mem::take(self.running[node.index()].take().expect(RUNS).disk());
         if loses_unsynced {
             disk.lose_unsynced();
         } else {
@@ -282,37 +296,37 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
     }
 
     fn digest(&self, slot: MessageSlot, digest: &mut Digest) {
-        self.messages.kept[slot.0 as usize].as_ref().expect(KEPT).hash(digest);
+        self.messages.get(slot).hash(digest);
     }
 
     fn carries(&self, slot: MessageSlot, each: &mut dyn FnMut(OpId)) {
-        P::carries(self.messages.kept[slot.0 as usize].as_ref().expect(KEPT), each);
+        self.messages.get(slot).carries(each);
     }
 
     fn forge(&mut self, slot: MessageSlot, value: Value) -> Label {
         let message = self.messages.kept[slot.0 as usize].as_mut().expect(KEPT);
-        P::forge(message, value);
-        P::label(message)
+        message.forge(value);
+        message.label()
     }
 
     fn request_caption(&self, call: Call, token: &Token) -> Option<Caption> {
-        P::request_caption(call, token)
+        (P::DRAWING.request_caption)(call, token)
     }
 
     fn caption(&self, slot: MessageSlot) -> Option<Caption> {
-        P::caption(self.messages.kept[slot.0 as usize].as_ref().expect(KEPT))
+        self.messages.get(slot).caption()
     }
 
     fn controller(&self, node: NodeId) -> Option<ControllerStatus> {
-        self.replica(node)?.controller()
+        (P::ABILITIES.host?.controller)(self.replica(node)?)
     }
 
     fn shard_map(&self, node: NodeId) -> Option<&Rc<ShardMap>> {
-        self.replica(node)?.shard_map()
+        (P::ABILITIES.host?.shard_map)(self.replica(node)?)
     }
 
     fn forwards(&self, node: NodeId, request: &Request) -> bool {
-        self.replica(node).expect(RUNS).forwards(request.call, request.level)
+        P::ABILITIES.host.is_some_and(|host| (host.forwards)(self.replica(node).expect(RUNS), request))
     }
 
     fn readiness(&self, node: NodeId, check: &HealthCheck) -> Readiness {
@@ -320,15 +334,16 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
     }
 
     fn is_forwarded_request(&self, slot: MessageSlot) -> bool {
-        P::is_forwarded_request(self.messages.kept[slot.0 as usize].as_ref().expect(KEPT))
+        self.messages.get(slot).is_forwarded_request()
     }
 
     fn load(&self, node: NodeId, slot: MessageSlot) -> Load {
-        self.replica(node).expect(RUNS).load(self.messages.kept[slot.0 as usize].as_ref().expect(KEPT))
+        let Some(host) = P::ABILITIES.host else { return Load::Operations(0) };
+        (host.load)(self.replica(node).expect(RUNS), self.messages.get(slot))
     }
 
     fn duplicate(&mut self, slot: MessageSlot) -> MessageSlot {
-        let message = self.messages.kept[slot.0 as usize].clone().expect(KEPT);
+        let message = self.messages.get(slot).clone();
         self.messages.put(message)
     }
 
@@ -336,8 +351,8 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
         self.messages.take(slot);
     }
 
-    fn view(&self, node: NodeId, parameters: &[u64], keys: u32, view: &mut ReplicaView) {
-        self.with_replica(node, parameters, |replica| {
+    fn view(&self, node: NodeId, keys: u32, view: &mut ReplicaView) {
+        self.with_replica(node, |replica| {
             replica.view(view);
             if view.sharding.is_none() {
                 let quiet = (1..=Key::QUIET.0).contains(&keys).then_some(Key::QUIET);
@@ -347,60 +362,48 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
         });
     }
 
-    fn inspect(&self, node: NodeId, parameters: &[u64], inspection: &mut Inspection) {
-        self.with_replica(node, parameters, |replica| replica.inspect(inspection));
+    fn inspect(&self, node: NodeId, inspection: &mut Inspection) {
+        self.with_replica(node, |replica| (P::DRAWING.inspect)(replica, inspection));
     }
 
-    fn lane(&self, node: NodeId, parameters: &[u64], key: Key) -> Lane {
+    fn lane(&self, node: NodeId, key: Key) -> Lane {
         let mut lane = Lane::default();
-        self.with_replica(node, parameters, |replica| lane = replica.lane(key));
+        self.with_replica(node, |replica| lane = (P::DRAWING.lane)(replica, key));
         lane
     }
 
-    fn leaderless(
-        &self,
-        works: &dyn Fn(NodeId) -> bool,
-        carries: &dyn Fn(NodeId, NodeId) -> bool,
-    ) -> Option<Leaderless> {
-        P::leaderless(&self.working(works), carries)
+    fn leaderless(&self, works: &dyn Fn(NodeId) -> bool, carries: Carries<'_>) -> Option<Leaderless> {
+        (P::DRAWING.leaderless)(&self.working(works), carries)
     }
 
     fn next_step(&self, works: &dyn Fn(NodeId) -> bool, change: MemberChange, settled: Nodes) -> NextStep {
-        P::next_step(&self.working(works), change, settled)
+        (P::ABILITIES.next_step)(&self.working(works), change, settled)
     }
 
     fn survey(&self, surroundings: &Surroundings<'_>) -> Option<RecordedSurvey> {
-        P::survey(&self.running, surroundings)
+        (P::ABILITIES.host?.survey)(&self.running, surroundings)
     }
 
     fn keeps_key(&self, node: NodeId, key: Key) -> bool {
         self.replica(node).is_some_and(|replica| replica.keeps_key(key))
     }
 
-    fn remove_stored(&self, node: NodeId, parameters: &[u64], writes: &mut Vec<Written>) {
-        self.with_replica(node, parameters, |replica| writes.retain(|written| !replica.keeps(written)));
+    fn remove_stored(&self, node: NodeId, writes: &mut Vec<Written>) {
+        self.with_replica(node, |replica| writes.retain(|written| !replica.keeps(written, Place::Disk)));
     }
 
     fn keeps(&self, node: NodeId, written: &Written) -> bool {
-        self.replica(node).is_some_and(|replica| replica.keeps(written))
+        self.replica(node).is_some_and(|replica| replica.keeps(written, Place::Disk))
     }
 
-    fn keeps_on_disk(&self, node: NodeId, parameters: &[u64], written: &Written) -> bool {
+    fn keeps_on_disk(&self, node: NodeId, written: &Written) -> bool {
         let mut keeps = false;
-        self.with_replica(node, parameters, |replica| keeps = replica.keeps(written));
+        self.with_replica(node, |replica| keeps = replica.keeps(written, Place::Disk));
         keeps
     }
 
     fn has_in_memory(&self, written: &Written) -> bool {
-        self.running.iter().flatten().any(|replica| replica.remembers(written))
-    }
-
-    fn unfinished(&self, node: NodeId) -> Option<&'static str> {
-        self.replica(node).and_then(P::unfinished)
-    }
-
-    fn has_wall_clock_timers(&self, node: NodeId) -> bool {
-        self.replica(node).is_some_and(P::has_wall_clock_timers)
+        self.running.iter().flatten().any(|replica| replica.keeps(written, Place::Memory))
     }
 
     fn footprint(&self) -> usize {

@@ -70,7 +70,7 @@ fn main() -> ExitCode {
         // Some notes occur only with a controller.
         let supervised = membership_trials::subjects().into_iter().map(|(_, subject)| subject);
         let supervised =
-            supervised.filter(|subject| (subject.about)().id == about.id && subject.split.is_none());
+            supervised.filter(|subject| (subject.about)().id == about.id && subject.scheme.is_none());
         let with_controller =
             supervised.map(|subject| many(&subject, first, 20)).fold(Tally::default(), Tally::add);
         let is_seen =
@@ -87,7 +87,7 @@ fn main() -> ExitCode {
         }
         failed |= broken > 0 || !missing.is_empty();
         failed |= !is_live(&subject, first, seeds);
-        if entry.joining() != Joining::Never {
+        if entry.joining != Joining::Never {
             let trials: Vec<_> =
                 (first..first + seeds.div_ceil(10)).map(|seed| join_trials::trial(entry, seed)).collect();
             let [joins, departures] =

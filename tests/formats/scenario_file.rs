@@ -12,7 +12,7 @@ use netsplit_scenario::model::names::Names;
 use netsplit_scenario::model::settings::{self, Choices, Inner, Number, Setting, Visitor};
 use netsplit_scenario::model::{Client, Coordinates, Node, Overrides, Site};
 use netsplit_scenario::{Scenario, Session, describe};
-use netsplit_sim::protocol::{Parameter, Range};
+use netsplit_sim::protocol::{Parameter, Range, Settings};
 use netsplit_sim::setup::{LinkQuality, Position};
 use netsplit_sim::time::Span;
 use netsplit_tests::manual::check_page;
@@ -394,7 +394,7 @@ fn the_manual_tells_what_the_parser_asks_for() {
     }
     let sharding = [
         ("schemes", schemes),
-        ("splitting", parameters(&partitioning::layout::parameters())),
+        ("splitting", parameters(&partitioning::ShardSettings::parameters())),
         ("blocks", manual.fields(&["partitioning.blocks[1]"], &[])),
     ];
     assert!(manual.missing.is_empty(), "no words for {:#?}", manual.missing);

@@ -5,11 +5,12 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
+use netsplit_sim::protocol::Reason;
 use netsplit_sim::setup::{Home, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
 use netsplit_tests::clusters;
-use netsplit_tests::toy_protocol::Counter;
+use netsplit_tests::toy_protocol::{Counter, Settings};
 
 const N1: NodeId = NodeId(0);
 const C1: ClientId = ClientId(0);
@@ -32,7 +33,7 @@ fn setup() -> Setup {
 }
 
 fn cluster(syncs: bool) -> Cluster {
-    Cluster::new::<Counter>(&setup(), &[u64::from(syncs)])
+    clusters::start::<Counter>(&setup(), &Settings { syncs })
 }
 
 fn run(cluster: &mut Cluster, ms: u64) {
@@ -77,26 +78,26 @@ fn several_workers_share_one_line_and_one_disk() {
     let with_workers = |workers, syncs| {
         let mut setup = setup();
         setup.nodes[0].workers = workers;
-        Cluster::new::<Counter>(&setup, &[syncs])
+        clusters::start::<Counter>(&setup, &Settings { syncs })
     };
     let latencies = |cluster: &Cluster| -> Vec<u64> {
         (0..5).map(|op| latency(cluster, op).map_or(0, |span| span.0 / 1_000)).collect()
     };
-    let mut cluster = with_workers(2, 0);
+    let mut cluster = with_workers(2, false);
     for _ in 0..5 {
         cluster.act(&Action::Operate(C1, READ));
     }
     run(&mut cluster, 50);
     assert_eq!(latencies(&cluster), [2_700, 2_700, 3_200, 3_200, 3_700]);
     // All five work at once, and then each waits for the disk alone.
-    let mut cluster = with_workers(5, 1);
+    let mut cluster = with_workers(5, true);
     for _ in 0..5 {
         cluster.act(&Action::Operate(C1, WRITE));
     }
     run(&mut cluster, 50);
     assert_eq!(latencies(&cluster), [4_700, 6_700, 8_700, 10_700, 12_700]);
     // A pause gives everybody's work back to the line; a crash loses it.
-    let mut cluster = with_workers(2, 0);
+    let mut cluster = with_workers(2, false);
     for _ in 0..5 {
         cluster.act(&Action::Operate(C1, READ));
     }
@@ -131,7 +132,7 @@ fn a_crash_takes_memory_and_leaves_the_disk() {
     assert!(cluster.trace().kept().iter().any(|event| event.kind == dropped));
     run(&mut cluster, 500);
     let outcome = cluster.history().operations[1].outcome;
-    assert_eq!(outcome, Outcome::Unknown(netsplit_sim::reasons::CLIENT_TIMEOUT));
+    assert_eq!(outcome, Outcome::Unknown(Reason::ClientTimeout));
     cluster.act(&Action::Restart(N1));
     assert_eq!(fields(&cluster), ["0", "1"]);
 }
@@ -200,7 +201,7 @@ fn new_parameters_wait_until_the_disk_is_done() {
     cluster.act(&Action::Operate(C1, WRITE));
     // In the middle of the disk work: the answer is held back, and must not get lost.
     run(&mut cluster, 2);
-    cluster.act(&Action::Configure(None, vec![0]));
+    cluster.act(&Action::Configure(None, clusters::configuration(&Settings { syncs: false })));
     run(&mut cluster, 50);
     assert_eq!(latency(&cluster, 0), Some(Span::from_us(4_700)));
     cluster.act(&Action::Operate(C1, WRITE));
@@ -241,7 +242,7 @@ fn a_client_tries_again_at_the_next_node_and_gives_up_honestly() {
     setup.clients[0].pace = Pace::Silent;
     setup.clients[0].retries = 1;
     setup.clients[0].timeout = Span::from_ms(100);
-    let mut cluster = Cluster::new::<Counter>(&setup, &[0]);
+    let mut cluster = clusters::start::<Counter>(&setup, &Settings { syncs: false });
     cluster.act(&Action::Crash(N1));
     cluster.act(&Action::Operate(C1, READ));
     run(&mut cluster, 400);
@@ -252,7 +253,7 @@ fn a_client_tries_again_at_the_next_node_and_gives_up_honestly() {
     cluster.act(&Action::Operate(C1, WRITE));
     run(&mut cluster, 1_000);
     let last = cluster.history().operations[1];
-    assert_eq!(last.outcome, Outcome::Unknown(netsplit_sim::reasons::CLIENT_TIMEOUT));
+    assert_eq!(last.outcome, Outcome::Unknown(Reason::ClientTimeout));
     assert_eq!(latency(&cluster, 1), Some(Span::from_ms(200)));
 }
 
@@ -263,7 +264,7 @@ fn an_open_loop_keeps_its_rate_and_a_closed_one_waits() {
     setup.clients[0].pace = Pace::Open { per_second: 200.0 };
     setup.clients[1].pace = Pace::Closed { think: Span::from_ms(5) };
     setup.clients[1].operations = Some(50);
-    let mut cluster = Cluster::new::<Counter>(&setup, &[0]);
+    let mut cluster = clusters::start::<Counter>(&setup, &Settings { syncs: false });
     run(&mut cluster, 20_000);
     let of = |client| {
         let operations = &cluster.history().operations;
@@ -276,7 +277,7 @@ fn an_open_loop_keeps_its_rate_and_a_closed_one_waits() {
 #[test]
 fn a_partition_separates_groups_and_leaves_the_unnamed() {
     let setup = clusters::racy(1, 4, 1);
-    let mut cluster = Cluster::new::<Counter>(&setup, &[0]);
+    let mut cluster = clusters::start::<Counter>(&setup, &Settings { syncs: false });
     let endpoint = |n| NodeId(n).into();
     let groups = vec![vec![endpoint(0), endpoint(1)], vec![endpoint(2)]];
     cluster.act(&Action::Partition(groups));

@@ -7,7 +7,7 @@ use netsplit_sim::cluster::{Cluster, Progress};
 use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Fault;
+use netsplit_sim::protocol::{Configuration, Fault};
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::setup::Setup;
 use netsplit_sim::time::{Span, Time};
@@ -23,7 +23,7 @@ type Script = Vec<(Time, Action)>;
 struct Run {
     setup: Setup,
     script: Script,
-    parameters: Vec<u64>,
+    configuration: Configuration,
 }
 
 fn faulty(entry: &Entry, seed: u64) -> Run {
@@ -40,11 +40,14 @@ fn faulty(entry: &Entry, seed: u64) -> Run {
     let mut script = plan.actions(&setup);
     let about = (entry.about)();
     let mut random = stream(seed, Purpose::Faults, 7, 7);
-    let parameters = clusters::random_parameters(&about, nodes, &mut random);
+    let configuration = clusters::random_parameters(&about, nodes, &mut random).into();
     for _ in 0..random.below(6) {
         let at = Time(random.below(LENGTH.0));
         let node = NodeId(random.below(u64::from(nodes)) as u16);
-        script.push((at, Action::Configure(None, clusters::random_parameters(&about, nodes, &mut random))));
+        script.push((
+            at,
+            Action::Configure(None, clusters::random_parameters(&about, nodes, &mut random).into()),
+        ));
         if !about.commands.is_empty() {
             let command = random.below(about.commands.len() as u64) as u8;
             let target = NodeId(random.below(u64::from(nodes)) as u16);
@@ -52,11 +55,11 @@ fn faulty(entry: &Entry, seed: u64) -> Run {
         }
     }
     script.sort_by_key(|(at, _)| *at);
-    Run { setup, script, parameters }
+    Run { setup, script, configuration }
 }
 
 fn build(entry: &Entry, run: &Run) -> Cluster {
-    (entry.build)(&run.setup, &run.parameters)
+    (entry.build)(&run.setup, &run.configuration)
 }
 
 /// Runs on to `until`, applying the script's actions after `machine.now()` or at time zero.
@@ -97,7 +100,7 @@ fn the_same_seed_gives_the_same_run_and_another_seed_another() {
             run(&mut b, script, 0, Time::ZERO + LENGTH);
             assert_same(&a, &b, (entry.about)().id);
             let setup = Setup { seed: seed + 1_000, ..faulty.setup.clone() };
-            let mut c = (entry.build)(&setup, &faulty.parameters);
+            let mut c = (entry.build)(&setup, &faulty.configuration);
             run(&mut c, script, 0, Time::ZERO + LENGTH);
             assert_ne!(a.hash(), c.hash(), "seed {seed}: the hash must tell runs apart");
         }

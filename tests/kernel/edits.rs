@@ -10,7 +10,7 @@ use netsplit_sim::setup::{Home, LinkQuality, Pace, Position};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind, REQUEST};
 use netsplit_tests::clusters;
-use netsplit_tests::toy_protocol::Counter;
+use netsplit_tests::toy_protocol::{Counter, Settings};
 
 const N1: NodeId = NodeId(0);
 const C1: ClientId = ClientId(0);
@@ -27,7 +27,7 @@ fn cluster(network: LinkQuality) -> Cluster {
     let client = &mut setup.clients[0];
     client.position = Position { x_km: 200, y_km: 0 };
     (client.pace, client.home, client.retries) = (Pace::Silent, Home::Node(N1), 0);
-    Cluster::new::<Counter>(&setup, &[0])
+    clusters::start::<Counter>(&setup, &Settings { syncs: false })
 }
 
 fn edit(nth: Option<u32>, edit: MessageEdit) -> Action {

@@ -8,13 +8,13 @@ use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::{Frame, NodeFrame, Status};
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Key, MessageId, NodeId, Value};
-use netsplit_sim::protocol::Fault;
+use netsplit_sim::protocol::{Described, Fault};
 use netsplit_sim::setup::{Home, LinkQuality, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
 use netsplit_test_seeds::scaled;
 use netsplit_tests::clusters;
-use netsplit_tests::toy_protocol::Counter;
+use netsplit_tests::toy_protocol::{Counter, Note, Settings};
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
@@ -42,7 +42,7 @@ fn setup() -> Setup {
 }
 
 fn cluster(syncs: bool) -> Cluster {
-    Cluster::new::<Counter>(&setup(), &[u64::from(syncs)])
+    clusters::start::<Counter>(&setup(), &Settings { syncs })
 }
 
 fn act(cluster: &mut Cluster, action: Action) {
@@ -98,8 +98,8 @@ fn an_unkind_crash_keeps_what_was_synced() {
 fn a_disk_that_takes_no_time_keeps_everything_that_was_synced() {
     let mut setup = setup();
     setup.nodes[0].fsync = Span::ZERO;
-    for (syncs, kept) in [(1, "1"), (0, "0")] {
-        let mut cluster = Cluster::new::<Counter>(&setup, &[syncs]);
+    for (syncs, kept) in [(true, "1"), (false, "0")] {
+        let mut cluster = clusters::start::<Counter>(&setup, &Settings { syncs });
         act(&mut cluster, Action::Operate(C1, WRITE));
         run(&mut cluster, 10_000);
         act(&mut cluster, Action::CrashUnsynced(N1));
@@ -191,7 +191,7 @@ fn a_message_can_be_dropped_and_doubled_by_hand() {
     act(&mut cluster, Action::DuplicateMessage(MessageId(1)));
     run(&mut cluster, 50_000);
     assert_eq!(fields(&cluster), ["2", "2"], "the first write never came, the second came twice");
-    let noted = |kind| kind == EventKind::Noted { node: N1, note: 0 };
+    let noted = |kind| kind == EventKind::Noted { node: N1, note: Note::Counted.kind() };
     assert_eq!(cluster.trace().kept().iter().filter(|event| noted(event.kind)).count(), 2);
 }
 
@@ -222,7 +222,7 @@ fn empty_promises_are_answered_and_forgotten() {
 fn a_redirected_client_asks_there_and_begins_there_the_next_time() {
     let mut setup = setup();
     setup.clients[0].home = Home::Node(N2);
-    let mut cluster = Cluster::new::<Counter>(&setup, &[0]);
+    let mut cluster = clusters::start::<Counter>(&setup, &Settings { syncs: false });
     let add = Call::Add { key: KEY, amount: 1 };
     act(&mut cluster, Action::Operate(C1, add));
     run(&mut cluster, 50_000);
@@ -290,7 +290,7 @@ fn a_fault_plan_mends_what_it_breaks() {
             let plan = FaultPlan { seed, faults: vec![rate], lasting, from: Time(5_000_000_000), until };
             let script = plan.actions(&setup);
             began += script.len();
-            let mut cluster = Cluster::new::<Counter>(&setup, &[1]);
+            let mut cluster = clusters::start::<Counter>(&setup, &Settings { syncs: true });
             let mut suffered = BTreeSet::new();
             for (at, action) in &script {
                 assert!((plan.from..=until).contains(at), "{action:?} at {at:?}");

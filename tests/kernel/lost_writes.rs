@@ -37,7 +37,8 @@ fn faulty(entry: &Subject, seed: u64, keys: u32) -> Cluster {
     if let Some(place) = about.parameters.iter().position(|parameter| parameter.id == "snapshot") {
         parameters[place] = 0;
     }
-    let calls = (entry.calls)(&parameters);
+    let configuration = parameters.into();
+    let calls = (entry.calls)(&configuration);
     let faults = Fault::ALL.into_iter().filter(|fault| *fault != Fault::Lie && random.below(2) == 0);
     let faults: Vec<Fault> = faults.collect();
     let rate = |fault| FaultRate { fault, per_minute: 60.0 * random.unit(), nodes: None };
@@ -75,7 +76,7 @@ fn faulty(entry: &Subject, seed: u64, keys: u32) -> Cluster {
         script.push((Time(random.below(ACTIVE.0)), Action::Command(node, command, target)));
     }
     script.sort_by_key(|(at, _)| *at);
-    let mut machine = (entry.build)(&setup, &parameters);
+    let mut machine = (entry.build)(&setup, &configuration);
     for (at, action) in script {
         machine.run_until(at, u64::MAX);
         machine.act(&action);

@@ -6,6 +6,7 @@ use netsplit_scenario::format::text;
 use netsplit_scenario::link::{self, SharedRun};
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::protocol::Described;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
 
@@ -26,9 +27,9 @@ fn played(scenario: &str, until_ms: u64) -> Session {
 }
 
 /// When node b made this note.
-fn noted_by_b(session: &Session, note: u8) -> Vec<Time> {
+fn noted_by_b(session: &Session, note: impl Described) -> Vec<Time> {
     let events = session.cluster().trace().kept().iter();
-    let noted = events.filter(|event| event.kind == EventKind::Noted { node: NodeId(1), note });
+    let noted = events.filter(|event| event.kind == EventKind::Noted { node: NodeId(1), note: note.kind() });
     noted.map(|event| event.at).collect()
 }
 
@@ -54,7 +55,7 @@ fn a_clock_step_changes_nothing_in_a_correct_failure_detector() {
 #[test]
 fn with_wall_clock_timers_a_step_forward_causes_an_immediate_suspicion() {
     let mut session = played(&clock_step(FAILOVER, WALL_CLOCK, 1_020, HOUR_MS), 1_021);
-    assert_eq!(noted_by_b(&session, primary_backup::note::SUSPECTS), [ms(1_020); 2]);
+    assert_eq!(noted_by_b(&session, primary_backup::Note::Suspects), [ms(1_020); 2]);
     let lanes = |session: &Session| {
         [0, 1, 2].map(|node| session.cluster().lane(NodeId(node), Key(0)).caption.map(|one| one.text))
     };
@@ -109,7 +110,7 @@ fn with_wall_clock_timers_a_step_forward_starts_a_raft_election() {
                 {{ at = "1020ms", action = "clock", node = "b", ahead_ms = {HOUR_MS} }},
             ]"#
         );
-        noted_by_b(&played(&scenario, 1_100), raft::note::CANDIDATE)
+        noted_by_b(&played(&scenario, 1_100), raft::Note::BecameCandidate)
     };
     assert_eq!((stands("none"), stands(WALL_CLOCK)), (vec![], vec![ms(1_020)]));
 }

@@ -231,7 +231,7 @@ fn an_absent_client_differs_from_one_with_a_rate_of_zero() {
 #[test]
 #[ignore = "slow"]
 fn random_joins_and_departures_keep_the_past_and_the_guarantees() {
-    for entry in netsplit_protocols::ALL.iter().filter(|entry| entry.joining() != Joining::Never) {
+    for entry in netsplit_protocols::ALL.iter().filter(|entry| entry.joining != Joining::Never) {
         let counts: Vec<_> = (0..scaled(100)).map(|seed| join_trials::trial(entry, seed).unwrap()).collect();
         assert!(
             counts.iter().any(|[joins, departures]| *joins > 0 && *departures > 0),

@@ -38,7 +38,7 @@ fn a_controller_that_never_aborts_a_handover_is_caught() {
     let (_, correct) =
         sharded_trials::subjects().into_iter().find(|(name, _)| name == "ring of raft").expect("registered");
     let subject = Subject {
-        build: |setup, words| build_with::<Raft>(Some(Flaw::NeverAborts), setup, words),
+        build: |setup, configuration| build_with::<Raft>(Some(Flaw::NeverAborts), setup, configuration),
         ..correct
     };
     let is_caught = |seed: &u64| !failures(&subject, *seed..seed + 1).0.is_empty();

@@ -1,12 +1,13 @@
 //! The lock with fencing tokens: known runs and its flaws. The swarm covers random faults.
 
+use netsplit_protocols::lock::Refusal;
 use netsplit_scenario::Session;
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::Value;
 use netsplit_tests::scripted::{self, call, captions, delay, fault, lanes, notes, outcomes, seek, violation};
 use netsplit_tests::trials::{Subject, Trial};
 
-const REJECTED: Outcome = Outcome::Refused("storage has already seen a higher fencing token");
+const REJECTED: Outcome = Outcome::Refused(Refusal::OldToken.reason());
 
 /// n1 is storage, n2 is the lock service, and n3 and n4 are the workers.
 fn play(flaw: &str, steps: &[String], until_ms: u64) -> Session {

@@ -1,12 +1,14 @@
 //! Masking quorums: how many Byzantine nodes it takes before a client gets a wrong response.
 
-use netsplit_protocols::{find, masking};
+use netsplit_protocols::MASKING;
+use netsplit_protocols::guarantees::Guarantees;
+use netsplit_protocols::masking::{Flaw, Settings, Values};
 use netsplit_scenario::model::{Client, Node, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::{Action, Lie};
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{Contract, Fault, Promise, Survives};
+use netsplit_sim::protocol::{Configuration, Contract, Fault, Promise, Settings as _, Survives};
 use netsplit_sim::setup::{Home, Position};
 use netsplit_sim::time::Time;
 use netsplit_tests::scripted::{self, call, fault, outcomes, seek, violation};
@@ -95,8 +97,8 @@ fn colluding_nodes_agree_even_if_they_hold_different_versions_or_none() {
 }
 
 /// The contract without a word on liars.
-fn without_liars(parameters: &[u64], nodes: u16) -> Contract {
-    let mut contract = masking::contract(parameters, nodes);
+fn without_liars(configuration: &Configuration, nodes: u16) -> Contract {
+    let mut contract = Settings::read(configuration).contract(nodes);
     contract.tolerances.retain(|tolerance| tolerance.fault != Fault::Lie);
     contract
 }
@@ -106,16 +108,17 @@ fn without_liars(parameters: &[u64], nodes: u16) -> Contract {
 #[test]
 #[ignore = "slow"]
 fn masking_quorums_outvote_as_many_liars_as_they_say_and_no_more() {
-    let entry = find("masking").expect("registered");
-    let subject = Subject { contract: without_liars, ..Subject::from(entry) };
-    for (signed, nodes) in [(0, 5), (1, 4)] {
-        let contract = masking::contract(&[signed], nodes);
+    let subject = Subject { contract: without_liars, ..Subject::from(&MASKING) };
+    for (values, nodes) in [(Values::Plain, 5), (Values::Signed, 4)] {
+        let contract = Settings { values, flaw: Flaw::None }.contract(nodes);
         let said = contract.tolerances.iter().find(|tolerance| tolerance.fault == Fault::Lie);
         assert_eq!(said.map(|tolerance| tolerance.survives), Some(Survives::Nodes(1)));
         let mut broken = [0, 0];
         for seed in 0..3_000 {
             let mut trial = Trial::new(&subject, seed);
-            if trial.parameters.first() != Some(&signed) || trial.setup.nodes.len() != usize::from(nodes) {
+            if Settings::read(&trial.parameters).values != values
+                || trial.setup.nodes.len() != usize::from(nodes)
+            {
                 continue;
             }
             for liars in [1, 2] {

@@ -124,7 +124,7 @@ fn what_is_said_of_a_missing_leader_comes_true() {
                 script.sort_by_key(|(at, _)| *at);
             }
             let mut script = script.into_iter().peekable();
-            let mut machine = (entry.build)(&setup, &parameters);
+            let mut machine = (entry.build)(&setup, &parameters.clone().into());
             for look in 1..=LOOKS {
                 let look = FROM + Span(UNTIL.since(FROM).0 * look / LOOKS - random.below(500_000_000));
                 while let Some((at, action)) = script.next_if(|(at, _)| *at <= look) {

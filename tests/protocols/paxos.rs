@@ -1,13 +1,12 @@
 //! Single-decree Paxos: known runs, its flaws, and agreement under random faults.
 
-use netsplit_protocols::PAXOS;
-use netsplit_protocols::paxos::{ATTEMPTS, Flaw};
+use netsplit_protocols::paxos::{ATTEMPTS, Asked, Flaw, Note, Paxos, Settings};
 use netsplit_scenario::Session;
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
-use netsplit_sim::protocol::Promise;
+use netsplit_sim::protocol::{Described, Promise, Reason};
 use netsplit_sim::random::{Jitter, Purpose, stream};
 use netsplit_sim::setup::{Home, Pace};
 use netsplit_sim::time::{Span, Time};
@@ -17,7 +16,7 @@ use netsplit_tests::clusters;
 use netsplit_tests::scripted::{self, call, captions, delay, fault, lanes, notes, outcomes, seek, violation};
 use netsplit_tests::trials::broken;
 
-const LOST: Outcome = Outcome::Refused("another value has already been chosen for this key");
+const LOST: Outcome = Outcome::Refused(Reason::AlreadyChosen);
 
 /// The acceptors are n1 to n3, and the proposers n4 and n5.
 fn play(settings: &str, steps: &[String], until_ms: u64) -> Session {
@@ -169,8 +168,10 @@ fn faulty_run(seed: u64, flaw: Flaw) -> Cluster {
     }
     setup.network.jitter = Jitter::Exponential { mean_ms: 6.0 };
     (setup.network.loss, setup.network.duplicate) = (0.2 * random.unit(), 0.2 * random.unit());
-    let parameters = [proposers.into(), random.below(2), Span::from_ms(40).0, random.below(2), flaw as u64];
-    let mut cluster = (PAXOS.build)(&setup, &parameters);
+    let ask = [Asked::All, Asked::Majority][random.below(2) as usize];
+    let settings =
+        Settings { proposers, ask, retry: Span::from_ms(40), announce: random.below(2) == 1, flaw };
+    let mut cluster = clusters::start::<Paxos>(&setup, &settings);
     let key = Key(0);
     for step in 0..16 {
         cluster.run_until(cluster.now() + Span(random.below(Span::from_ms(15).0)), u64::MAX);
@@ -200,15 +201,15 @@ fn two_values_are_never_chosen_in_faulty_runs() {
     for seed in 0..scaled(10_000) {
         let cluster = faulty_run(seed, Flaw::None);
         assert_eq!(broken(&cluster, &[Promise::Agreement, Promise::Linearizable]), [], "seed {seed}");
-        let has_note = |index| {
+        let has_note = |wanted: Note| {
             cluster
                 .trace()
                 .kept()
                 .iter()
-                .any(|event| matches!(event.kind, EventKind::Noted { note, .. } if note == index))
+                .any(|event| matches!(event.kind, EventKind::Noted { note, .. } if note == wanted.kind()))
         };
-        decided += u32::from(has_note(0));
-        contended += u32::from(has_note(1));
+        decided += u32::from(has_note(Note::Learned));
+        contended += u32::from(has_note(Note::Adopted));
     }
     assert!(
         decided > scaled(8_000) && contended > scaled(2_000),

@@ -1,10 +1,11 @@
 //! The smallest runs that once showed a bug in a protocol or in the clients.
 
-use netsplit_protocols::primary_backup::note;
+use netsplit_protocols::primary_backup::Note;
 use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
 use netsplit_sim::history::{CallKind, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
+use netsplit_sim::protocol::Described;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_tests::leader_killer::leader;
@@ -81,7 +82,10 @@ fn phi_accrual_trusts_healthy_nodes_after_a_long_pause() {
     );
     let late_alarms = |session: &Session| {
         let late = session.cluster().trace().kept().iter().filter(|event| event.at.0 > Span::from_s(9).0);
-        late.filter(|event| matches!(event.kind, EventKind::Noted { note: note::SUSPECTS, .. })).count()
+        late.filter(
+            |event| matches!(event.kind, EventKind::Noted { note, .. } if note == Note::Suspects.kind()),
+        )
+        .count()
     };
     assert_eq!(late_alarms(&session), 0);
 }

@@ -6,20 +6,20 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_protocols::ALL;
-use netsplit_protocols::quorum::Quorum;
+use netsplit_protocols::quorum::Rules;
+use netsplit_protocols::{ALL, QUORUM};
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::{CallKind, Outcome};
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{Fault, Needs, Promise, Protocol, Survives};
+use netsplit_sim::protocol::{Fault, Needs, Promise, Settings, Survives};
 use netsplit_sim::random::{Purpose, stream};
-use netsplit_sim::setup::{Pace, Setup};
+use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
 use netsplit_test_seeds::{runs_all_seeds, scaled};
 use netsplit_tests::trials::{Subject, Trial, broken};
-use netsplit_tests::{leadership, membership_trials, session_trials, sharded_trials};
+use netsplit_tests::{clusters, leadership, membership_trials, session_trials, sharded_trials};
 
 /// Seeds for each protocol here; `make swarm` runs ten thousand.
 const SEEDS: u64 = 300;
@@ -154,10 +154,10 @@ fn shards_change_hands_and_keep_their_promises() {
         for seed in 0..scaled(SPLIT_SEEDS) {
             let trial = Trial::new(&subject, seed);
             let report = trial.report(&subject);
-            let (layout, parameters) = (&trial.layout, &trial.parameters);
             assert!(
                 report.broken.is_empty(),
-                "{name}, seed {seed}, {layout:?}, {parameters:?}: {:?}",
+                "{name}, seed {seed}, {:?}: {:?}",
+                trial.parameters,
                 report.broken
             );
             for (sight, times) in report.sights {
@@ -188,7 +188,7 @@ fn groups_change_their_members_and_keep_their_promises() {
             }
             seen.extend(report.sights);
         }
-        let needs_operator = subject.choices == membership_trials::MANUAL_REPAIR && subject.split.is_some();
+        let needs_operator = subject.choices == membership_trials::MANUAL_REPAIR && subject.scheme.is_some();
         assert!(
             needs_operator || seen.contains_key("note: promoted a replica") || !runs_all_seeds(),
             "{name}"
@@ -202,7 +202,7 @@ fn groups_change_their_members_and_keep_their_promises() {
 fn session_tokens_keep_their_guarantees() {
     let (mut failures, mut monotonic) = (Vec::new(), 0);
     for (name, subject) in session_trials::subjects() {
-        let is_plain = subject.split.is_none() && subject.choices.is_empty();
+        let is_plain = subject.scheme.is_none() && subject.choices.is_empty();
         for seed in 0..scaled(if is_plain { SEEDS } else { SPLIT_SEEDS / 2 }) {
             let trial = Trial::new(&subject, seed);
             monotonic += u64::from(trial.contract.promises.contains(&Promise::MonotonicReads));
@@ -272,7 +272,7 @@ fn a_client_that_reaches_enough_nodes_is_served() {
             for operation in late {
                 match operation.outcome {
                     Outcome::Unknown(_) => other.push(operation),
-                    Outcome::Refused(why) if netsplit_protocols::wording::is_timeout(why) => {
+                    Outcome::Refused(why) if why.is_timeout() => {
                         other.push(operation);
                     }
                     _ => served += 1,
@@ -291,20 +291,14 @@ fn a_client_that_reaches_enough_nodes_is_served() {
 /// R + W > N alone is not linearizable: the swarm finds a counterexample, as the protocol's prose says.
 #[test]
 fn overlapping_quorums_are_not_linearizable() {
-    let entry = netsplit_protocols::find("quorum").expect("registered");
-    let place =
-        |id: &str| Quorum::about().parameters.iter().position(|parameter| parameter.id == id).expect(id);
+    let subject = Subject::from(&QUORUM);
     let found = (0..1_000).any(|seed| {
-        let mut trial = Trial::new(&Subject::from(entry), seed);
-        let setup: &Setup = &trial.setup;
-        let nodes = setup.nodes.len() as u16;
-        let mut parameters: Vec<u64> =
-            Quorum::about().parameters.iter().map(|parameter| parameter.range.default_value(nodes)).collect();
-        let majority = u64::from(nodes) / 2 + 1;
-        parameters[place("r")] = majority;
-        parameters[place("w")] = majority;
-        trial.parameters = parameters;
-        let machine = trial.run(&Subject::from(entry));
+        let mut trial = Trial::new(&subject, seed);
+        let nodes = trial.setup.nodes.len() as u16;
+        let majority = nodes / 2 + 1;
+        trial.parameters =
+            clusters::configuration(&Rules { r: majority, w: majority, ..Rules::defaults(nodes) });
+        let machine = trial.run(&subject);
         broken(&machine, &[Promise::Linearizable]).iter().any(|(_, sentence)| !sentence.is_empty())
     });
     assert!(found);

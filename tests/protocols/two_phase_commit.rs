@@ -1,6 +1,7 @@
 //! Two-phase commit: when participants block, and which nodes can unblock them.
 
 use netsplit_checkers::Verdict;
+use netsplit_protocols::two_phase_commit::{Asked, Refusal, Settings, TwoPhaseCommit};
 use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
 use netsplit_sim::action::Action;
@@ -9,7 +10,7 @@ use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::{Frame, Leaderless, Status};
 use netsplit_sim::history::{Call, Many, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
-use netsplit_sim::protocol::Fault;
+use netsplit_sim::protocol::{Fault, Settings as _};
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::setup::{ClientSetup, Home, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
@@ -26,14 +27,9 @@ const C1: ClientId = ClientId(0);
 /// Asks n2.
 const C2: ClientId = ClientId(1);
 
-/// Whom a node in doubt asks.
-const EVERYONE: u64 = 0;
-const COORDINATOR: u64 = 1;
-
 /// Three nodes and two clients; every message takes 10 ms. So what c1 asks at 0 ms is on the participants at 20 ms, their
 /// votes are back at 30 ms, and the verdict arrives at 40 ms.
-fn cluster(asked: u64) -> Cluster {
-    let entry = netsplit_protocols::find("two-phase-commit").expect("registered");
+fn cluster(asked: Asked) -> Cluster {
     let client =
         |home| ClientSetup { home: Home::Node(home), timeout: Span::from_s(10), ..ClientSetup::default() };
     let setup = Setup {
@@ -45,10 +41,7 @@ fn cluster(asked: u64) -> Cluster {
         links: Vec::new(),
         keys: 6,
     };
-    let mut parameters: Vec<u64> =
-        (entry.about)().parameters.iter().map(|parameter| parameter.range.default_value(3)).collect();
-    parameters[2] = asked;
-    (entry.build)(&setup, &parameters)
+    clusters::start::<TwoPhaseCommit>(&setup, &Settings { asked, ..Settings::defaults(3) })
 }
 
 fn until(machine: &mut Cluster, ms: u64) {
@@ -84,7 +77,7 @@ fn lanes(machine: &Cluster) -> [String; 3] {
 
 #[test]
 fn the_lanes_follow_a_commit() {
-    let mut machine = cluster(EVERYONE);
+    let mut machine = cluster(Asked::Everyone);
     assert_eq!(lanes(&machine), [""; 3]);
     machine.act(&Action::Ask(C1, PAIR));
     for (ms, expected) in [
@@ -100,7 +93,7 @@ fn the_lanes_follow_a_commit() {
 
 #[test]
 fn the_lanes_follow_an_abort_after_the_coordinator_restarts() {
-    let mut machine = cluster(COORDINATOR);
+    let mut machine = cluster(Asked::Coordinator);
     machine.act(&Action::Ask(C1, PAIR));
     until(&mut machine, 25);
     machine.act(&Action::Crash(N1));
@@ -113,7 +106,7 @@ fn the_lanes_follow_an_abort_after_the_coordinator_restarts() {
 
 #[test]
 fn both_shards_are_stuck_if_the_coordinator_is_lost_before_the_verdict() {
-    let mut machine = cluster(EVERYONE);
+    let mut machine = cluster(Asked::Everyone);
     machine.act(&Action::Ask(C1, PAIR));
     until(&mut machine, 25);
     assert_eq!(why(&machine), None, "the verdict is to come");
@@ -135,7 +128,7 @@ fn both_shards_are_stuck_if_the_coordinator_is_lost_before_the_verdict() {
 
 #[test]
 fn a_participant_that_knows_the_verdict_tells_one_that_does_not() {
-    let after = |asked: u64| {
+    let after = |asked: Asked| {
         let mut machine = cluster(asked);
         machine.act(&Action::Ask(C1, PAIR));
         until(&mut machine, 35);
@@ -144,15 +137,15 @@ fn a_participant_that_knows_the_verdict_tells_one_that_does_not() {
         assert_eq!(outcomes(&machine), [Outcome::Written; 2], "the client was told");
         (why(&machine), written(&machine))
     };
-    assert_eq!(after(EVERYONE), (None, [0, 1, 1]));
+    assert_eq!(after(Asked::Everyone), (None, [0, 1, 1]));
     let alone = Leaderless::InDoubt { node: N3, other: None, coordinator: N1 };
-    assert_eq!(after(COORDINATOR), (Some(alone), [0, 1, 0]));
+    assert_eq!(after(Asked::Coordinator), (Some(alone), [0, 1, 0]));
 }
 
 /// One that was never asked can settle it too: it promises never to say yes.
 #[test]
 fn a_participant_that_has_not_voted_settles_it() {
-    let mut machine = cluster(EVERYONE);
+    let mut machine = cluster(Asked::Everyone);
     machine.act(&Action::Cut(N1.into(), N3.into()));
     machine.act(&Action::Ask(C1, PAIR));
     until(&mut machine, 25);
@@ -163,7 +156,7 @@ fn a_participant_that_has_not_voted_settles_it() {
 
 #[test]
 fn a_verdict_in_the_log_is_carried_out_after_a_crash() {
-    let mut machine = cluster(COORDINATOR);
+    let mut machine = cluster(Asked::Coordinator);
     machine.act(&Action::Ask(C1, PAIR));
     until(&mut machine, 35);
     machine.act(&Action::Isolate(N1.into()));
@@ -181,7 +174,7 @@ fn a_verdict_in_the_log_is_carried_out_after_a_crash() {
 /// More writes of another key pass meanwhile than a node remembers the answers to.
 #[test]
 fn a_promise_is_kept_however_late_the_verdict_comes() {
-    let mut machine = cluster(COORDINATOR);
+    let mut machine = cluster(Asked::Coordinator);
     machine.act(&Action::Ask(C1, PAIR));
     until(&mut machine, 35);
     machine.act(&Action::Cut(N1.into(), N3.into()));
@@ -202,11 +195,11 @@ fn a_promise_is_kept_however_late_the_verdict_comes() {
 
 #[test]
 fn a_transaction_that_finds_a_key_held_is_refused_and_changes_nothing() {
-    let mut machine = cluster(EVERYONE);
+    let mut machine = cluster(Asked::Everyone);
     machine.act(&Action::Ask(C1, PAIR));
     machine.act(&Action::Ask(C2, Many::Pair { first: Key(2), second: Key(3) }));
     until(&mut machine, 200);
-    let refused = Outcome::Refused("another transaction has locked one of the keys");
+    let refused = Outcome::Refused(Refusal::KeyIsLocked.reason());
     assert_eq!(outcomes(&machine), [Outcome::Written, Outcome::Written, refused, refused]);
     assert_eq!(written(&machine), [0, 1, 1]);
 }
@@ -231,7 +224,7 @@ fn what_is_said_of_a_missing_verdict_comes_true() {
             from: Time::ZERO,
             until: Time::ZERO + Span::from_ms(500 + random.below(1_500)),
         };
-        let mut machine = (entry.build)(&setup, &parameters);
+        let mut machine = (entry.build)(&setup, &parameters.clone().into());
         for (at, action) in plan.actions(&setup).into_iter().filter(|(at, _)| *at < plan.until) {
             machine.run_until(at, u64::MAX);
             machine.act(&action);

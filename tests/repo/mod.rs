@@ -2,4 +2,5 @@
 
 mod arrows;
 mod features;
+mod protocol_layout;
 mod protocol_names;

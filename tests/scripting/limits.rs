@@ -44,10 +44,12 @@ fn a_failed_run_stops_but_can_be_rewound() {
         Session::new(scenario("node.serve('read', () => null.key);", SILENT, READ)).unwrap().with_thinning();
     assert_eq!(session.advance(at(500), u64::MAX), Progress::TraceFull);
     assert!(session.now() < at(11));
-    assert!(session.act(Action::Crash(NodeId(0))).unwrap_err().message.contains("error in the script"));
+    assert!(
+        session.edit().act(Action::Crash(NodeId(0))).unwrap_err().message.contains("error in the script")
+    );
     session.seek(at(5), u64::MAX);
     assert!(session.cluster().error().is_none());
-    session.act(Action::Crash(NodeId(0))).unwrap();
+    session.edit().act(Action::Crash(NodeId(0))).unwrap();
     assert_eq!(session.advance(at(500), u64::MAX), Progress::Reached);
 }
 

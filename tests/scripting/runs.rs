@@ -53,12 +53,12 @@ fn a_branch_from_any_checkpoint_equals_a_run_from_the_start() {
     let unchanged = session.hash();
     for ms in [4_500, 2_100, 300] {
         session.seek(at(ms), u64::MAX);
-        session.act(Action::Isolate(NodeId(1).into())).unwrap();
+        session.edit().act(Action::Isolate(NodeId(1).into())).unwrap();
         session.advance(at(5_000), u64::MAX);
         assert!(session.cluster().error().is_none());
         assert_ne!(session.hash(), unchanged);
         assert_eq!(session.hash(), played(session.scenario().clone(), 5_000).hash(), "from {ms} ms");
-        session.undo();
+        session.edit().undo();
         session.resume(u64::MAX);
         assert_eq!(session.hash(), unchanged);
     }
@@ -132,7 +132,7 @@ fn the_views_and_metrics_follow_the_store() {
 #[ignore = "needs Node"]
 fn a_byzantine_node_forges_the_values_in_a_script_s_messages() {
     let mut session = played(scenario(REPLICATED, SILENT, WRITE), 0);
-    session.act(Action::Lie(NodeId(0), Some(Lie::WrongValues))).unwrap();
+    session.edit().act(Action::Lie(NodeId(0), Some(Lie::WrongValues))).unwrap();
     session.advance(at(100), u64::MAX);
     assert_eq!(session.cluster().view(NodeId(1)).keys[0].value, Value::forged(NodeId(0)));
 }

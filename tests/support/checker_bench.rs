@@ -53,7 +53,7 @@ impl LiveRun {
         let nodes = setup.nodes.len() as u16;
         let parameters = (entry.about)().parameters;
         let parameters: Vec<u64> = parameters.iter().map(|one| one.range.default_value(nodes)).collect();
-        Self { machine: (entry.build)(&setup, &parameters), live: Live::new(), until: Time::ZERO }
+        Self { machine: (entry.build)(&setup, &parameters.into()), live: Live::new(), until: Time::ZERO }
     }
 
     /// Plays one frame; how many operations there are.

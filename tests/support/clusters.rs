@@ -1,13 +1,25 @@
 //! Cluster setups for tests and benchmarks.
 
-use netsplit_sim::cluster::Totals;
+use netsplit_sim::cluster::{Cluster, Totals};
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{About, Parameter, Range};
+use netsplit_sim::protocol::{About, Configuration, Parameter, Protocol, Range, Settings};
 use netsplit_sim::random::{Jitter, Random};
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 
 use crate::session_trials::SESSION_READS;
+
+/// Typed settings in the form that the kernel takes, without regions or a layout.
+#[must_use]
+pub fn configuration(settings: &impl Settings) -> Configuration {
+    settings.values().into()
+}
+
+/// A cluster of one protocol, without regions or a layout.
+#[must_use]
+pub fn start<P: Protocol>(setup: &Setup, settings: &P::Settings) -> Cluster {
+    Cluster::new::<P>(setup, &configuration(settings))
+}
 
 /// Nodes on a circle of 600 km with a client beside each of the first few, a jittery network, few keys and
 /// clients that read and write as fast as they are answered: small, and full of races.
@@ -143,7 +155,7 @@ fn totals(setup: &Setup, protocol: usize, seconds: u64) -> Totals {
     let about = (entry.about)();
     let nodes = setup.nodes.len() as u16;
     let parameters: Vec<u64> = about.parameters.iter().map(|p| p.range.default_value(nodes)).collect();
-    let mut machine = (entry.build)(setup, &parameters);
+    let mut machine = (entry.build)(setup, &parameters.into());
     machine.run_until(Time::ZERO + Span::from_s(seconds), u64::MAX);
     std::hint::black_box(machine.hash());
     machine.totals()
@@ -171,7 +183,7 @@ pub(crate) fn is_advanced(about: &About, parameter: &Parameter) -> bool {
 
 /// Leaves out the choices that [`crate::membership_trials`] and [`crate::session_trials`] make. They come last.
 fn drawn_bounds(about: &About, parameter: &Parameter, nodes: u16) -> (u64, u64) {
-    let choices = netsplit_protocols::find(about.id).map_or(&[][..], |entry| entry.controller_choices());
+    let choices = netsplit_protocols::find(about.id).map_or(&[][..], |entry| entry.controller_choices);
     let (least, mut most) = parameter.range.bounds(nodes);
     while parameter.is_one_of(choices, most) || parameter.is_one_of(SESSION_READS, most) {
         most -= 1;

@@ -1,11 +1,12 @@
 //! Runs the fault search against a planted bug, on one cluster of the swarm's trials after another.
 
 use netsplit_experiments::fault_search::{FaultSearcher, SearchOptions, SearchResult, Tally};
-use netsplit_protocols::partitioning::{self, layout};
-use netsplit_protocols::{ALL, Entry};
+use netsplit_protocols::{ALL, Entry, partitioning};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Partitioning;
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::layout::ShardSettings;
+use netsplit_sim::protocol::Settings;
 use netsplit_sim::setup::Setup;
 
 use crate::trials::{Subject, Trial};
@@ -15,8 +16,8 @@ const RUNS: u32 = 24;
 
 /// The registered protocols, with this one in its place.
 fn protocols_with(subject: &Subject) -> &'static [Entry] {
-    let Subject { about, build, contract, calls, split, choices, .. } = *subject;
-    let swapped = |entry: &Entry| match split {
+    let Subject { about, build, contract, calls, scheme, choices, .. } = *subject;
+    let swapped = |entry: &Entry| match scheme {
         _ if (entry.about)().id != about().id => *entry,
         None if choices.is_empty() => Entry { about, build, contract, calls, ..*entry },
         _ => Entry { sharded: Some(build), ..*entry },
@@ -26,14 +27,16 @@ fn protocols_with(subject: &Subject) -> &'static [Entry] {
 
 /// The cluster of a trial, without its faults.
 pub(crate) fn scenario(subject: &Subject, seed: u64) -> Scenario {
-    let (Trial { setup, parameters, layout, .. }, about) = (Trial::new(subject, seed), (subject.about)());
+    let (Trial { setup, parameters, .. }, about) = (Trial::new(subject, seed), (subject.about)());
     let Setup { seed, sites, nodes, clients, network, keys, .. } = setup;
     let mut scenario = Scenario { seed, sites, nodes, clients, network, keys, ..Scenario::empty(about.id) };
-    if let Some(layout) = layout {
+    if let Some(layout) = parameters.layout {
         let scheme = (partitioning::ALL[usize::from(layout.scheme)].about)();
         let mut split = Partitioning::new(scheme.id);
-        for (parameter, value) in
-            layout::parameters().iter().chain(&scheme.parameters).zip(layout.common.iter().chain(&layout.own))
+        for (parameter, value) in ShardSettings::parameters()
+            .iter()
+            .chain(&scheme.parameters)
+            .zip(layout.settings.values().iter().chain(&layout.own))
         {
             split.set(parameter, *value, scenario.nodes.len() as u16);
         }
@@ -46,7 +49,7 @@ pub(crate) fn scenario(subject: &Subject, seed: u64) -> Scenario {
     about
         .parameters
         .iter()
-        .zip(parameters)
+        .zip(parameters.values)
         .for_each(|(parameter, value)| scenario.protocol.set(parameter, value, group));
     scenario
 }

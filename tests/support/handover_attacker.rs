@@ -4,12 +4,12 @@
 //! controller elect a new leader or abort a handover.
 
 use netsplit_protocols::partitioning::Layout;
-use netsplit_protocols::sharded::note;
+use netsplit_protocols::sharded::Note;
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{Contract, Fault, Survives};
+use netsplit_sim::protocol::{Contract, Described, Fault, Survives};
 use netsplit_sim::random::Random;
 use netsplit_sim::sharding::ControllerRole;
 use netsplit_sim::time::{Span, Time};
@@ -18,7 +18,7 @@ use netsplit_sim::trace::EventKind;
 use crate::sharded_trials::random_change;
 
 /// The notes after which it may strike.
-const TRIGGERS: [u8; 3] = [note::MAP, note::SEALED, note::INSTALLED];
+const TRIGGERS: [Note; 3] = [Note::MapChanged, Note::Sealed, Note::Installed];
 /// The limit on strikes in a trial. A change of the layout causes more triggers, so they might never end otherwise.
 const MOST_STRIKES: u32 = 8;
 /// The upper bounds for a fault's duration: an immediate repair, a few round trips, and long enough for an election.
@@ -72,7 +72,7 @@ impl HandoverAttacker {
     pub(crate) fn step(&mut self, cluster: &mut Cluster) {
         for event in cluster.trace().since(self.events_read) {
             if let EventKind::Noted { node, note } = event.kind
-                && TRIGGERS.contains(&note)
+                && TRIGGERS.iter().any(|trigger| trigger.kind() == note)
                 && self.strikes_left > 0
                 && self.random.below(3) == 0
             {

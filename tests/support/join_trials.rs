@@ -21,7 +21,7 @@ const FAULTS: [Fault; 6] =
 pub fn trial(entry: &Entry, seed: u64) -> Result<[usize; 2], String> {
     let scenario = crate::fault_search::scenario(&entry.into(), seed);
     let initial = scenario.nodes.len();
-    if scenario.joining() != entry.joining() || entry.joining() == Joining::Never {
+    if scenario.joining() != entry.joining || entry.joining == Joining::Never {
         return Ok([0, 0]);
     }
     let mut session = Session::new(scenario).map_err(|problems| format!("seed {seed}: {problems:?}"))?;
@@ -44,7 +44,7 @@ fn disturb(session: &mut Session, random: &mut Random) -> Result<(), String> {
         match random.below(12) {
             kind @ 0..4 => join(session, node, kind == 0)?,
             // The scenario rejects a node that can't leave.
-            4..6 => _ = session.act(Action::Reshape(Reshape::Leave(node))),
+            4..6 => _ = session.edit().act(Action::Reshape(Reshape::Leave(node))),
             6 => act(session, [Action::SetPace(client, Pace::Absent)]),
             7..9 => act(session, repairs.drain(..)),
             _ => {
@@ -64,7 +64,7 @@ fn disturb(session: &mut Session, random: &mut Random) -> Result<(), String> {
 }
 
 fn act(session: &mut Session, actions: impl IntoIterator<Item = Action>) {
-    actions.into_iter().for_each(|action| session.act(action).expect("the action is valid"));
+    actions.into_iter().for_each(|action| session.edit().act(action).expect("the action is valid"));
 }
 
 fn join(session: &mut Session, beside: NodeId, is_client: bool) -> Result<(), String> {
@@ -78,7 +78,7 @@ fn join(session: &mut Session, beside: NodeId, is_client: bool) -> Result<(), St
         node.name = scenario.new_node().name;
         scenario.join_node(node, at);
     }
-    session.edit(scenario).map_err(|problems| format!("{problems:?}"))?;
+    session.edit().replace(scenario).map_err(|problems| format!("{problems:?}"))?;
     session.resume(u64::MAX);
     if past(session) == before { Ok(()) } else { Err(format!("the join at {at:?} changed the past")) }
 }

@@ -36,7 +36,8 @@ struct Run {
 pub fn elects(entry: &Entry) -> bool {
     let defaults: Vec<u64> =
         (entry.about)().parameters.iter().map(|one| one.range.default_value(3)).collect();
-    let mut run = Run { cluster: (entry.build)(&clusters::racy(1, 3, 0), &defaults), phase: Span::from_s(2) };
+    let mut run =
+        Run { cluster: (entry.build)(&clusters::racy(1, 3, 0), &defaults.into()), phase: Span::from_s(2) };
     run.wait();
     leader(&run.cluster).is_some_and(|(_, term)| term.is_some())
 }
@@ -58,7 +59,7 @@ pub fn trial(entry: &Entry, seed: u64, flaw: Option<(&str, &str)>) -> Result<u32
         parameters[place] = value;
     }
     let phase = Span::from_s(2) + Span(30 * round_trip.0);
-    let mut run = Run { cluster: (entry.build)(&setup, &parameters), phase };
+    let mut run = Run { cluster: (entry.build)(&setup, &parameters.clone().into()), phase };
     let failed = |what: String| format!("seed {seed}, {parameters:?}: {what}");
 
     run.wait();

@@ -7,9 +7,8 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::history::{Call, Operation, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId};
-use netsplit_sim::protocol::{Contract, Needs};
+use netsplit_sim::protocol::{Contract, Needs, Reason};
 use netsplit_sim::random::{Purpose, stream};
-use netsplit_sim::reasons;
 use netsplit_sim::setup::{Home, Pace};
 use netsplit_sim::sharding::ShardMap;
 use netsplit_sim::time::Span;
@@ -64,7 +63,7 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
         (client.pace, client.timeout) = (Pace::Open { per_second }, Span::from_ms(700));
     }
     // Manual demotion needs an operator, and writes that wait for a slow apply can't keep up with this load.
-    for (parameter, value) in about.parameters.iter().zip(&mut trial.parameters) {
+    for (parameter, value) in about.parameters.iter().zip(&mut trial.parameters.values) {
         if ["demotion", "ack_after"].contains(&parameter.id) {
             *value = 0;
         }
@@ -72,7 +71,7 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
     // Broadcast only recovers with retransmission, which the lab turns on.
     if let Some(entry) = netsplit_protocols::find(about.id) {
         let in_lab = about.parameters.iter().zip(entry.lab_parameters(trial.setup.nodes.len() as u16));
-        for ((parameter, in_lab), value) in in_lab.zip(&mut trial.parameters) {
+        for ((parameter, in_lab), value) in in_lab.zip(&mut trial.parameters.values) {
             if entry.profile().lab_choices.iter().any(|(id, _)| *id == parameter.id) {
                 *value = in_lab;
             }
@@ -85,7 +84,7 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
             cluster.act(&action);
         }
     }
-    if let Some(layout) = &trial.layout {
+    if let Some(layout) = trial.layout() {
         start_handover(&mut cluster, seed, layout.keys);
     }
     let has_controller = controller_survives(&cluster, victims);
@@ -101,7 +100,7 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
     let ever_down = cluster.activity().statuses.iter().filter(|(_, _, status)| *status == Status::Down);
     let ever_down: Vec<NodeId> = ever_down.map(|(_, node, _)| *node).collect();
     let is_required = |operation: &&Operation| {
-        let group = trial.layout.as_ref().map_or(after.nodes.len(), |layout| layout.copies());
+        let group = trial.layout().map_or(after.nodes.len(), |layout| layout.copies());
         let can_serve = |needs, lost: &[NodeId]| {
             [&before, &after]
                 .iter()
@@ -135,15 +134,15 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
         operation.invoked > recovered
             && !has_old_route
             // A local quorum can never be reached at a site without a replica, even if every node is up.
-            && operation.outcome != Outcome::Refused(reasons::NO_LOCAL_REPLICA)
+            && operation.outcome != Outcome::Refused(Reason::NoLocalReplica)
             && operation.returned.is_some()
             && (operation.query.is_none() || about.transactions)
             && has_nodes
     };
     let required: Vec<&Operation> = cluster.history().operations.iter().filter(is_required).collect();
     // A refusal because of what the request asks for, such as removing a missing element, says nothing about liveness.
-    if let Some(operation) = required.iter().find(|operation| reasons::is_unavailable(operation.outcome)) {
-        return Err(format!("{operation:?} wasn't served; {:?}, {:?}", trial.parameters, trial.layout));
+    if let Some(operation) = required.iter().find(|operation| operation.outcome.is_unavailable()) {
+        return Err(format!("{operation:?} wasn't served; {:?}", trial.parameters));
     }
     let served = required.iter().filter(|operation| is_served(operation.outcome)).count();
     all.for_each(|node| cluster.act(&Action::Restart(node)));
@@ -153,7 +152,9 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
     let mut promises = trial.contract.promises;
     promises.retain(|promise| *promise != netsplit_sim::protocol::Promise::ReadLocalWrites);
     let unsafe_result = broken(&cluster, &promises).pop().map(|(_, sentence)| sentence);
-    unsafe_result.or_else(|| trial.layout.and_then(|_| unsettled(&cluster))).map_or(Ok(served), Err)
+    unsafe_result
+        .or_else(|| trial.parameters.layout.and_then(|_| unsettled(&cluster)))
+        .map_or(Ok(served), Err)
 }
 
 fn frame(cluster: &Cluster) -> Frame {

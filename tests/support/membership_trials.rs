@@ -6,12 +6,11 @@ use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId};
-use netsplit_sim::protocol::{About, Needs, Range};
+use netsplit_sim::protocol::{About, Needs, Range, Reason};
 use netsplit_sim::random::Random;
-use netsplit_sim::reasons::NODE_FULL;
 use netsplit_sim::time::{Span, Time};
 
-use crate::trials::{Sharding, Subject, Trial, TrialStep};
+use crate::trials::{Subject, Trial, TrialStep};
 
 /// Pairs of parameter id and choice id.
 pub type Choices = &'static [(&'static str, &'static str)];
@@ -32,8 +31,8 @@ pub const MANUAL_REPAIR: Choices = &[("repair", "manual")];
 #[must_use]
 pub fn subject(entry: &Entry, choices: Choices, is_sharded: bool) -> Subject {
     let ring = partitioning::ALL.iter().position(|scheme| (scheme.about)().id == "ring").expect("registered");
-    let split = is_sharded.then_some(Sharding { scheme: ring as u16, protocol: entry.index });
-    Subject { build: entry.sharded.expect("shardable"), split, choices, ..Subject::from(entry) }
+    let scheme = is_sharded.then_some(ring as u16);
+    Subject { build: entry.sharded.expect("shardable"), scheme, choices, ..Subject::from(entry) }
 }
 
 /// Every way in which the controller changes a group's members.
@@ -109,7 +108,7 @@ pub(crate) fn unrecovered(trial: &Trial, mut cluster: Cluster) -> Option<String>
         return Some("it doesn't serve after the faults have ended".to_owned());
     }
     let nodes = trial.setup.nodes.len() as u16;
-    if trial.layout.is_none() && matches!(trial.contract.writes, Needs::Any(needed) if needed < nodes) {
+    if trial.layout().is_none() && matches!(trial.contract.writes, Needs::Any(needed) if needed < nodes) {
         let victim = NodeId((trial.setup.seed % u64::from(nodes)) as u16);
         cluster.act(&Action::Crash(victim));
         cluster.run_until(cluster.now() + Span::from_s(5), u64::MAX);
@@ -128,7 +127,7 @@ fn serves(cluster: &mut Cluster, client: ClientId) -> bool {
             cluster.act(&Action::Operate(client, call));
             cluster.run_until(cluster.now() + Span::from_ms(500), u64::MAX);
             match cluster.history().operations.last().expect("it was just called").outcome {
-                Outcome::Refused(why) => why == NODE_FULL,
+                Outcome::Refused(why) => why == Reason::NodeFull,
                 outcome => !matches!(outcome, Outcome::Pending | Outcome::Unknown(_)),
             }
         })

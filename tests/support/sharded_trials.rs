@@ -1,30 +1,30 @@
 //! Extends trials to sharded clusters: a random layout, resharding during the run, multi-key queries, and checks of the
 //! final shard map.
 
-use netsplit_protocols::partitioning::layout::parameters;
-use netsplit_protocols::partitioning::{self, Block, Layout};
+use netsplit_protocols::partitioning::{self, Block, Layout, ShardSettings};
+use netsplit_protocols::sharded::Note;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::protocol::Range;
+use netsplit_sim::layout::{Placement, Routing};
+use netsplit_sim::protocol::{Described, Range};
 use netsplit_sim::random::Random;
 use netsplit_sim::setup::Setup;
 use netsplit_sim::sharding::ShardState;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
 
-use crate::trials::{Sharding, Subject, TrialStep};
+use crate::trials::{Subject, TrialStep};
 
 /// Every registered scheme with every registered protocol.
 #[must_use]
 pub fn subjects() -> Vec<(String, Subject)> {
     let schemes = partitioning::ALL.iter().zip(0u16..);
     let all = schemes.flat_map(|(scheme, place)| {
-        netsplit_protocols::ALL.iter().zip(0u16..).filter_map(move |(entry, protocol)| {
-            let split = Sharding { scheme: place, protocol };
+        netsplit_protocols::ALL.iter().filter_map(move |entry| {
             let name = format!("{} of {}", (scheme.about)().id, (entry.about)().id);
-            Some((name, Subject { build: entry.sharded?, split: Some(split), ..Subject::from(entry) }))
+            Some((name, Subject { build: entry.sharded?, scheme: Some(place), ..Subject::from(entry) }))
         })
     });
     all.collect()
@@ -33,32 +33,27 @@ pub fn subjects() -> Vec<(String, Subject)> {
 /// A random layout: some nodes stand by, shards have one to three copies, and transfers are slow enough to be
 /// interrupted.
 #[must_use]
-pub fn layout(split: Sharding, nodes: u16, setup: &mut Setup, random: &mut Random) -> Layout {
-    let scheme = &partitioning::ALL[usize::from(split.scheme)];
+pub fn layout(place: u16, nodes: u16, setup: &mut Setup, random: &mut Random) -> Layout {
+    let scheme = &partitioning::ALL[usize::from(place)];
     let about = (scheme.about)();
     setup.keys = 3 + random.below(14) as u32;
     let inside = 2 + random.below(u64::from(nodes) - 1) as u16;
-    let mut common: Vec<u64> =
-        parameters().iter().map(|parameter| parameter.range.default_value(inside)).collect();
-    let mut set = |id: &str, value: u64| {
-        let place = parameters().iter().position(|parameter| parameter.id == id).expect(id);
-        common[place] = value;
+    let copies = 1 + random.below(u64::from(inside.min(3))) as usize;
+    let settings = ShardSettings {
+        replicas: copies as u16,
+        placement: [Placement::Next, Placement::Spread][random.below(2) as usize],
+        tag: 1 + random.below(3),
+        routing: [Routing::Forward, Routing::Redirect][random.below(2) as usize],
+        deadline: Span::from_ms(20 + random.below(400)),
+        chunk: 1 + random.below(4),
+        pause: Span::from_ms(random.below(60)),
+        linger: if random.below(3) == 0 { Span::from_ms(1 + random.below(5)) } else { Span::ZERO },
+        replace: if random.below(4) == 0 { Span::from_ms(1_500 + random.below(1_000)) } else { Span::ZERO },
+        split: if random.below(3) == 0 { 2 + random.below(4) } else { 0 },
+        hot: if random.below(3) == 0 { 150 + random.below(300) } else { 0 },
+        merge: if random.below(3) == 0 { 1 + random.below(3) } else { 0 },
+        controllers: [0, 0, 0, 1, 5][setup.seed as usize % 7 % 5],
     };
-    let copies = 1 + random.below(u64::from(inside.min(3)));
-    set("replicas", copies);
-    let copies = copies as usize;
-    set("placement", random.below(2));
-    set("tag", 1 + random.below(3));
-    set("routing", random.below(2));
-    set("deadline", Span::from_ms(20 + random.below(400)).0);
-    set("chunk", 1 + random.below(4));
-    set("pause", Span::from_ms(random.below(60)).0);
-    set("linger", if random.below(3) == 0 { Span::from_ms(1 + random.below(5)).0 } else { 0 });
-    set("replace", if random.below(4) == 0 { Span::from_ms(1_500 + random.below(1_000)).0 } else { 0 });
-    set("split", if random.below(3) == 0 { 2 + random.below(4) } else { 0 });
-    set("hot", if random.below(3) == 0 { 150 + random.below(300) } else { 0 });
-    set("merge", if random.below(3) == 0 { 1 + random.below(3) } else { 0 });
-    set("controllers", [0, 0, 0, 1, 5][setup.seed as usize % 7 % 5]);
     let own = about.parameters.iter().map(|parameter| {
         let (least, most) = parameter.range.bounds(inside);
         match parameter.range {
@@ -81,9 +76,8 @@ pub fn layout(split: Sharding, nodes: u16, setup: &mut Setup, random: &mut Rando
         nodes: (0..inside).map(NodeId).collect(),
         regions: (0..nodes).map(|_| random.below(3) as u16).collect(),
         rooms: Vec::new(),
-        scheme: split.scheme,
-        protocol: split.protocol,
-        common,
+        scheme: place,
+        settings,
         own,
         blocks,
         pins: Vec::new(),
@@ -160,9 +154,9 @@ pub fn name(change: &Reshape) -> &'static str {
 
 /// The controller splits and merges ranges by itself as their load decays, so a move may have begun just before the trial's end.
 pub fn wait_for_late_split(cluster: &mut Cluster) {
-    let (now, notes, second) = (cluster.now(), cluster.about().notes, Span::from_s(1));
+    let (now, second) = (cluster.now(), Span::from_s(1));
     let mut recent = cluster.trace().kept().iter().rev().take_while(|event| now.since(event.at) < second);
-    let is_automatic = |note: u8| ["split a range", "joined ranges"].contains(&notes[usize::from(note)].name);
+    let is_automatic = |note: u8| [Note::Split.kind(), Note::Merged.kind()].contains(&note);
     if recent.any(|event| matches!(event.kind, EventKind::Noted { note, .. } if is_automatic(note)))
         && unsettled(cluster).is_some()
     {

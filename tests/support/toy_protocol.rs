@@ -2,13 +2,31 @@
 
 use std::rc::Rc;
 
-use netsplit_sim::durable::Kept;
-use netsplit_sim::frame::{Inspection, ReplicaView};
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{NodeId, Value, Version};
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Context, Kind, Label, Protocol, Request};
-use netsplit_sim::time::Span;
+use netsplit_protocols::prelude::*;
+use netsplit_sim::protocol::Listed;
+
+settings! {
+    pub struct Settings {
+        /// Whether a node flushes its disk before it acknowledges a write.
+        syncs: bool = switch("Flush", false),
+    }
+}
+
+kinds! {
+    #[derive(Clone, Copy)]
+    pub enum Timer {
+        /// Fires every 100 ms.
+        Tick,
+    }
+}
+
+kinds! {
+    #[derive(Clone, Copy)]
+    pub enum Note {
+        /// The node counted a write.
+        Counted,
+    }
+}
 
 /// Counts writes: in memory, and on its disk. Answers reads with both counts, as value and version.
 /// Additions are done at the first node only, an insertion is answered with several values, and a removal
@@ -21,36 +39,34 @@ pub struct Counter {
     syncs: bool,
 }
 
+impl Counter {
+    fn inspect(&self, inspection: &mut Inspection) {
+        inspection.fields.push(("memory", self.memory.to_string()));
+        inspection.fields.push(("disk", self.disk.get().to_string()));
+    }
+}
+
 impl Protocol for Counter {
-    type Message = ();
-    type Timer = ();
-    type Stable = Kept<u64>;
+    type Settings = Settings;
+    type Message = Never;
+    type Timer = Timer;
+    type Note = Note;
+    type Command = Listed;
+    type Disk = Kept<u64>;
 
-    fn about() -> About {
-        About {
-            id: "counter",
-            title: "",
-            summary: "",
-            paper: "",
-            parameters: Vec::new(),
-            messages: vec![Kind { name: "Nothing", summary: "." }],
-            timers: vec![Kind { name: "Tick", summary: "." }],
-            notes: vec![Kind { name: "Counted", summary: "." }],
-            commands: Vec::new(),
-            transactions: false,
-        }
+    const NAME: Name = Name { id: "counter", title: "", summary: "", paper: "" };
+    const DRAWING: Drawing<Self> = Drawing { inspect: Self::inspect, ..Drawing::NONE };
+
+    fn boot(me: NodeId, _nodes: u16, settings: &Settings, disk: Kept<u64>) -> Self {
+        Self { me, memory: 0, disk, syncs: settings.syncs }
     }
 
-    fn boot(me: NodeId, _nodes: u16, parameters: &[u64], disk: Kept<u64>) -> Self {
-        Self { me, memory: 0, disk, syncs: parameters[0] == 1 }
-    }
-
-    fn stable(&mut self) -> &mut Kept<u64> {
+    fn disk(&mut self) -> &mut Kept<u64> {
         &mut self.disk
     }
 
     fn on_start(&mut self, context: &mut Context<'_, Self>) {
-        context.set_timer(Span::from_ms(100), ());
+        context.set_timer(Span::from_ms(100), Timer::Tick);
     }
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
@@ -70,7 +86,7 @@ impl Protocol for Counter {
                 context.reply_with(request, Answer::Written(version), Rc::from([handed_back + 1]));
             }
             Call::Write { .. } | Call::Cas { .. } | Call::Add { .. } => {
-                context.note(0);
+                context.note(Note::Counted);
                 self.memory += 1;
                 self.disk.set(self.disk.get() + 1);
                 if self.syncs {
@@ -81,42 +97,23 @@ impl Protocol for Counter {
         }
     }
 
-    fn on_message(&mut self, _from: NodeId, (): (), _context: &mut Context<'_, Self>) {}
+    fn on_message(&mut self, _from: NodeId, _message: Never, _context: &mut Context<'_, Self>) {}
 
-    fn on_timer(&mut self, (): (), context: &mut Context<'_, Self>) {
-        context.set_timer(Span::from_ms(100), ());
+    fn on_timer(&mut self, _timer: Timer, context: &mut Context<'_, Self>) {
+        context.set_timer(Span::from_ms(100), Timer::Tick);
     }
 
-    fn on_configure(&mut self, parameters: &[u64], _context: &mut Context<'_, Self>) {
-        self.syncs = parameters[0] == 1;
-    }
-
-    fn on_command(&mut self, command: u8, _target: Option<NodeId>, _context: &mut Context<'_, Self>) {
-        self.memory += 100 + u64::from(command);
-    }
-
-    fn forge((): &mut (), _value: Value) {}
-
-    fn label((): &()) -> Label {
-        Label { kind: 0, bytes: 1, op: None, version: None }
-    }
-
-    fn timer_label((): ()) -> u8 {
-        0
+    fn on_order(&mut self, order: Order<'_, Self>, _context: &mut Context<'_, Self>) {
+        match order {
+            Order::Configure(settings) => self.syncs = settings.syncs,
+            Order::Command(Listed(command), _) => self.memory += 100 + u64::from(command),
+            Order::Reshape(..) => {}
+        }
     }
 
     fn view(&self, _view: &mut ReplicaView) {}
 
-    fn inspect(&self, inspection: &mut Inspection) {
-        inspection.fields.push(("memory", self.memory.to_string()));
-        inspection.fields.push(("disk", self.disk.get().to_string()));
-    }
-
-    fn keeps(&self, written: &Written) -> bool {
-        self.disk.get() > written.version.counter
-    }
-
-    fn footprint(&self) -> usize {
-        size_of::<Self>()
+    fn keeps(&self, written: &Written, place: Place) -> bool {
+        place == Place::Disk && self.disk.get() > written.version.counter
     }
 }

@@ -6,9 +6,7 @@ use std::collections::BTreeMap;
 use netsplit_checkers::history::observation::Session;
 use netsplit_checkers::milestones::{Milestones, Run};
 use netsplit_checkers::{Input, Observations, Replicas, Verdict};
-use netsplit_protocols::partitioning::Layout;
-use netsplit_protocols::parts::regions;
-use netsplit_protocols::sharded;
+use netsplit_protocols::{Build, sharded};
 use netsplit_scenario::build::contract::weakest;
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::{Cluster, Progress};
@@ -16,8 +14,12 @@ use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::{ClientId, EventId, NodeId};
-use netsplit_sim::protocol::{About, Contract, Fault, Parameter, Promise, Range, Survives, Tolerance};
+use netsplit_sim::layout::Layout;
+use netsplit_sim::protocol::{
+    About, Configuration, Contract, Fault, Parameter, Promise, Range, Survives, Tolerance,
+};
 use netsplit_sim::random::{Purpose, Random, stream};
+use netsplit_sim::regions::Regions;
 use netsplit_sim::setup::{Home, Mix, Pace, Position, Setup};
 use netsplit_sim::sites::{Coordinates, Site};
 use netsplit_sim::time::{Span, Time};
@@ -50,30 +52,21 @@ pub struct Subject {
     /// Its description of itself.
     pub about: fn() -> About,
     /// Makes a cluster.
-    pub build: fn(&Setup, &[u64]) -> Cluster,
+    pub build: Build,
     /// What it promises.
-    pub contract: fn(&[u64], u16) -> Contract,
+    pub contract: fn(&Configuration, u16) -> Contract,
     /// What it carries out.
-    pub calls: fn(&[u64]) -> Vec<CallKind>,
-    /// How its data is split, if it is. `build` then takes a layout before the parameters.
-    pub split: Option<Sharding>,
+    pub calls: fn(&Configuration) -> Vec<CallKind>,
+    /// The position of its sharding scheme in the list of schemes, if it has one. `build` then needs a layout.
+    pub scheme: Option<u16>,
     /// Whether a person may end promises by a command; what is left of the contract has to hold all the same.
     pub by_hand: bool,
     /// The value of the parameter `flaw`; 0 for the correct protocol.
     pub flaw: u64,
-    /// The choices that ask for a controller. Without `split`, `build` then takes the words of a single group.
+    /// The choices that ask for a controller. Without `scheme`, `build` then runs a single group.
     pub choices: Choices,
     /// Whether clients read with a session token.
     pub has_sessions: bool,
-}
-
-/// A partitioning scheme, and the protocol that every shard runs.
-#[derive(Clone, Copy, Debug)]
-pub struct Sharding {
-    /// The scheme: its place in the registry.
-    pub scheme: u16,
-    /// The protocol: its place in the registry.
-    pub protocol: u16,
 }
 
 impl From<&netsplit_protocols::Entry> for Subject {
@@ -83,7 +76,7 @@ impl From<&netsplit_protocols::Entry> for Subject {
             build: entry.build,
             contract: entry.contract,
             calls: entry.calls,
-            split: None,
+            scheme: None,
             by_hand: true,
             flaw: 0,
             choices: &[],
@@ -115,10 +108,8 @@ pub enum TrialStep {
 pub struct Trial {
     /// The cluster.
     pub setup: Setup,
-    /// The protocol's parameters.
-    pub parameters: Vec<u64>,
-    /// How the data is split at first, if it is.
-    pub layout: Option<Layout>,
+    /// The protocol's settings, and the first layout if the data is sharded.
+    pub parameters: Configuration,
     /// What is done to the cluster.
     pub script: Vec<(Time, TrialStep)>,
     /// Whether faults come thick and fast.
@@ -149,7 +140,7 @@ impl Trial {
     pub fn new(subject: &Subject, seed: u64) -> Self {
         let about = (subject.about)();
         let mut random = stream(seed, Purpose::Faults, 0, 0);
-        let nodes = if subject.split.is_some() { 3 } else { 2 } + random.below(5) as u16;
+        let nodes = if subject.scheme.is_some() { 3 } else { 2 } + random.below(5) as u16;
         let clients = 2 + random.below(3) as u16;
         let mut setup = clusters::racy(seed, nodes, clients);
         if seed % 4 == 3 {
@@ -162,7 +153,7 @@ impl Trial {
             settle(&mut setup, &mut stream(seed, Purpose::Faults, 3, 0));
         }
         let mut layout =
-            subject.split.map(|split| sharded_trials::layout(split, nodes, &mut setup, &mut random));
+            subject.scheme.map(|scheme| sharded_trials::layout(scheme, nodes, &mut setup, &mut random));
         let rooms: Vec<u16> = setup.sites.iter().map(|site| site.replicas).collect();
         let rooms = if rooms.iter().any(|room| *room > 0) { rooms } else { Vec::new() };
         if let Some(layout) = layout.as_mut().filter(|_| !setup.sites.is_empty()) {
@@ -214,19 +205,22 @@ impl Trial {
         if subject.has_sessions {
             session_trials::prepare(&about, &mut setup, &mut parameters);
         }
+        let mut configuration = Configuration::from(parameters);
         let mut contract = match &layout {
             Some(layout) => {
                 // Which regions hold a shard is not known: the two extremes.
                 let apart: Vec<u16> = (0..group).collect();
                 let apart =
                     if layout.regions.windows(2).any(|pair| pair[0] != pair[1]) { &*apart } else { &[] };
-                let placed = [[&*parameters, &regions::words(apart, &[])].concat(), parameters.clone()];
-                weakest(&placed, |parameters| sharded::contract(subject.contract, parameters, group))
+                let spread = Configuration { regions: Regions::new(apart, &[]), ..configuration.clone() };
+                weakest(&[spread, configuration.clone()], |one| {
+                    sharded::contract(subject.contract, one, group)
+                })
             }
             None => {
                 let of: Vec<u16> = setup.nodes.iter().map(|node| node.region).collect();
-                parameters.extend(regions::words(&of, &rooms));
-                (subject.contract)(&parameters, nodes)
+                configuration.regions = Regions::new(&of, &rooms);
+                (subject.contract)(&configuration, nodes)
             }
         };
         if setup.clients.iter().any(|client| client.cache > Span::ZERO) {
@@ -239,7 +233,7 @@ impl Trial {
                 }
             }
         }
-        let mix = mix(&(subject.calls)(&parameters), has_deletes, &mut random);
+        let mix = mix(&(subject.calls)(&configuration), has_deletes, &mut random);
         let survived: Vec<(Fault, Option<u16>)> = (contract.tolerances.iter())
             .filter_map(|tolerance| match tolerance.survives {
                 Survives::Any => Some((tolerance.fault, None)),
@@ -323,10 +317,10 @@ impl Trial {
         let attacked = layout.clone().filter(|_| attacks.below(2) == 0);
         let handover_attacker =
             attacked.map(|layout| HandoverAttacker::new(attacks, layout, nodes, &contract));
+        configuration.layout = layout.map(Box::new);
         Self {
             setup,
-            parameters,
-            layout,
+            parameters: configuration,
             script,
             storm,
             leader_killer,
@@ -336,15 +330,16 @@ impl Trial {
         }
     }
 
+    /// How the data is sharded at first, if it is.
+    #[must_use]
+    pub fn layout(&self) -> Option<&Layout> {
+        self.parameters.layout.as_deref()
+    }
+
     /// Its cluster at the start.
     #[must_use]
     pub fn build(&self, subject: &Subject) -> Cluster {
-        let words = match (&self.layout, netsplit_protocols::find((subject.about)().id)) {
-            (Some(layout), _) => layout.to_words(),
-            (None, Some(entry)) if !subject.choices.is_empty() => sharded::single_group(entry.index, &[]),
-            (None, _) => Vec::new(),
-        };
-        (subject.build)(&self.setup, &[words, self.parameters.clone()].concat())
+        (subject.build)(&self.setup, &self.parameters)
     }
 
     /// Runs it to its end.
@@ -360,7 +355,7 @@ impl Trial {
         let mut voter_restarter = self.voter_restarter.clone();
         let mut handover_attacker = self.handover_attacker.clone();
         let is_stepped = self.storm || leader_killer.is_some() || handover_attacker.is_some();
-        let watched = has_terms((subject.about)().id) && self.layout.is_none();
+        let watched = has_terms((subject.about)().id) && self.layout().is_none();
         let mut invariants = watched.then(Invariants::default);
         let mut seen = Ok(());
         for (at, step) in &self.script {
@@ -384,13 +379,13 @@ impl Trial {
                 machine.act(&action);
             }
         }
-        let end = match self.layout {
+        let end = match self.layout() {
             Some(_) => ACTIVE_SPLIT + QUIET_SPLIT,
             None if !subject.choices.is_empty() => ACTIVE_SPLIT + QUIET_SPLIT,
             None => ACTIVE + QUIET,
         };
         assert_eq!(machine.run_until(end, u64::MAX), Progress::Reached);
-        if self.layout.is_some() {
+        if self.layout().is_some() {
             sharded_trials::wait_for_late_split(&mut machine);
         }
         (machine, seen)
@@ -404,7 +399,7 @@ impl Trial {
         let mut broken: Vec<(&'static str, String)> =
             promises.into_iter().map(|(promise, sentence)| (promise.checker(), sentence)).collect();
         broken.extend(seen.err().map(|sentence| ("safety of terms and log", sentence)));
-        if self.layout.is_some() {
+        if self.layout().is_some() {
             broken.extend(sharded_trials::unsettled(&machine).map(|sentence| ("shards", sentence)));
         }
         let (sights, events) = (sights(&machine, self), machine.totals().events);

@@ -70,7 +70,7 @@ fn node(id: u16, status: Status, copies: &[(u32, ShardState)], held: &[(u32, u64
         lie: None,
         queue: 0,
         utilisation: 0.0,
-        parameters: Vec::new(),
+        configuration: Rc::default(),
         replica: ReplicaView { keys, sharding: Some(sharding), ..ReplicaView::default() },
         stamp: Default::default(),
     }

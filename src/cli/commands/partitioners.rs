@@ -4,8 +4,9 @@
 //! (whether keys keep their order, so that it has split points) and `parameters`, its own. Parameters are as those of
 //! protocols.
 
-use netsplit_protocols::partitioning::layout::parameters;
 use netsplit_protocols::partitioning::{ALL, About};
+use netsplit_sim::layout::ShardSettings;
+use netsplit_sim::protocol::Settings as _;
 use serde_json::{Value, json};
 
 use crate::commands::protocols::{parameter_json, parameter_rows, section};
@@ -18,11 +19,11 @@ pub(crate) fn describe(as_json: bool) -> Reply {
     let abouts = ALL.iter().map(|entry| (entry.about)());
     if as_json {
         let schemes: Vec<Value> = abouts.map(|about| json_of(&about)).collect();
-        let common: Vec<Value> = parameters().iter().map(parameter_json).collect();
+        let common: Vec<Value> = ShardSettings::parameters().iter().map(parameter_json).collect();
         return Reply::good(json::print(json!({ "parameters": common, "schemes": schemes })));
     }
     let mut out = "Every scheme has these parameters.\n".to_owned();
-    section(&mut out, HEAD, parameter_rows(&parameters()));
+    section(&mut out, HEAD, parameter_rows(&ShardSettings::parameters()));
     for about in abouts {
         out.push_str(&format!("\n{}: {}\n", about.id, about.title));
         out.push_str(&(wrapped(about.summary, 2) + &wrapped(about.paper, 2)));
@@ -44,6 +45,8 @@ fn json_of(about: &About) -> Value {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_sim::layout::ShardSettings;
+    use netsplit_sim::protocol::Settings as _;
     use serde_json::Value;
 
     use crate::tests::{json, netsplit};
@@ -62,7 +65,7 @@ mod tests {
         let virtual_nodes = &schemes[4]["parameters"][0];
         assert_eq!((&virtual_nodes["id"], &virtual_nodes["default"]), (&"virtual_nodes".into(), &8.into()));
         let common = report["parameters"].as_array().expect("a list");
-        assert_eq!(common.len(), netsplit_protocols::partitioning::layout::parameters().len());
+        assert_eq!(common.len(), ShardSettings::parameters().len());
         assert!(common.iter().any(|parameter| parameter["name"] == "pause_ms"));
         let text = netsplit(&["partitioners"]).out;
         assert_eq!(text.matches("\n  replicas ").count(), 1, "what all have is told once");

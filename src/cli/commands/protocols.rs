@@ -11,7 +11,7 @@
 
 use netsplit_protocols::{ALL, Entry};
 use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{Command, Contract, Kind, Needs, Parameter, Range, Survives};
+use netsplit_sim::protocol::{Command, Configuration, Contract, Kind, Needs, Parameter, Range, Survives};
 use netsplit_sim::time::Span;
 use serde_json::{Value, json};
 
@@ -35,8 +35,9 @@ pub(crate) fn describe(only: Option<&str>, as_json: bool) -> Reply {
     Reply::good(format!("{list}\nFor details, name a protocol: netsplit protocols {}\n", (ALL[0].about)().id))
 }
 
-fn defaults(entry: &Entry) -> Vec<u64> {
-    (entry.about)().parameters.iter().map(|parameter| parameter.range.default_value(NODES)).collect()
+fn defaults(entry: &Entry) -> Configuration {
+    let parameters = (entry.about)().parameters;
+    parameters.iter().map(|parameter| parameter.range.default_value(NODES)).collect::<Vec<_>>().into()
 }
 
 fn contract(entry: &Entry) -> Contract {

@@ -24,7 +24,7 @@ pub(super) fn why_unserved(session: &mut Session) -> String {
     for operation in session.cluster().history().operations.iter().filter(|one| WINDOW.contains(one.invoked))
     {
         let reason = match operation.outcome {
-            Outcome::Refused(why) | Outcome::Unknown(why) => why,
+            Outcome::Refused(why) | Outcome::Unknown(why) => why.text(),
             _ if operation.returned.is_none_or(|at| at.since(operation.invoked) > DEADLINE) => {
                 texts::TOO_SLOW
             }

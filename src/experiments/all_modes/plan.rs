@@ -1,12 +1,13 @@
 //! Builds the two scenarios of each mode, or says why the mode can't run them.
 
-use netsplit_protocols::profile::{COMPARED_PRESETS, Offered};
-use netsplit_protocols::{Entry, SINGLE_COPY};
+use netsplit_protocols::SINGLE_COPY;
+use netsplit_protocols::profile::Offered;
 use netsplit_scenario::describe::{self, Phrasing};
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::names::Names;
 use netsplit_scenario::model::{ParameterValue, ProtocolChoice, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Level;
@@ -23,7 +24,9 @@ const NAMED_STEPS: usize = 4;
 
 /// The table's modes, in the order of its rows.
 pub fn modes() -> impl Iterator<Item = &'static ReplicationMode> {
-    COMPARED_PRESETS.iter().filter_map(|id| MODES.iter().find(|mode| mode.id == *id))
+    let mut modes: Vec<_> = MODES.iter().filter(|mode| mode.comparison_rank.is_some()).collect();
+    modes.put_in_order_by_key(|mode| mode.comparison_rank);
+    modes.into_iter()
 }
 
 /// Like [`ReplicationMode::led_by_first_node`], but the result doesn't depend on the scenario's own protocol settings.
@@ -136,7 +139,7 @@ impl Plan {
             notes.push(texts::other_leader(mode.says, &self.base.nodes[leader.index()].name));
         }
         steps.extend(faults::repairs(&self.base, &steps));
-        let has_leader = netsplit_protocols::find(mode.protocol).is_some_and(Entry::has_leader);
+        let has_leader = netsplit_protocols::find(mode.protocol).is_some_and(|entry| entry.has_leader);
         if !has_leader && steps.iter().any(|step| !step.action.roles().is_empty()) {
             steps.iter_mut().for_each(|step| step.action = step.action.with_roles(&|_| Some(FIRST)));
             notes.push(texts::no_leader(mode.says, &self.base.nodes[FIRST.index()].name));

@@ -20,7 +20,7 @@ impl Driver {
     pub(super) fn new(protocol: &str, setup: &Setup, named: &[(&str, u64)]) -> Self {
         let entry =
             netsplit_protocols::find(protocol).expect("the protocols of the measurements are registered");
-        Self { cluster: (entry.build)(setup, &parameters(entry, setup.nodes.len() as u16, named)) }
+        Self { cluster: (entry.build)(setup, &parameters(entry, setup.nodes.len() as u16, named).into()) }
     }
 
     pub(super) fn cluster(&self) -> &Cluster {

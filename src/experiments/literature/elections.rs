@@ -2,10 +2,11 @@
 //! 2014, chapter 9). Each trial uses a cluster that has just started, so there is no leader yet, and every
 //! server waits for the election timeout plus a random fraction of the spread.
 
-use netsplit_protocols::raft::note;
+use netsplit_protocols::raft::Note;
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::Described;
 use netsplit_sim::setup::{ClientSetup, LinkQuality};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
@@ -77,11 +78,12 @@ fn start_cluster(seed: u64, servers: u16, live: u16, latency: Span) -> Driver {
 }
 
 /// Runs until the first note of this kind, and returns its time.
-fn first(kind: u8, cluster: &mut Cluster) -> Option<Time> {
+fn first(wanted: Note, cluster: &mut Cluster) -> Option<Time> {
     let mut seen = 0;
     loop {
         let mut new = cluster.trace().since(seen).iter();
-        let found = new.find(|event| matches!(event.kind, EventKind::Noted { note, .. } if note == kind));
+        let found =
+            new.find(|event| matches!(event.kind, EventKind::Noted { note, .. } if note == wanted.kind()));
         if let Some(event) = found {
             return Some(event.at);
         }
@@ -95,7 +97,7 @@ fn first(kind: u8, cluster: &mut Cluster) -> Option<Time> {
 /// The time at which the first server becomes a candidate, as a fraction of the spread.
 fn first_candidacy(seed: u64, servers: u16, live: u16) -> f64 {
     let mut driver = start_cluster(seed, servers, live, Span::from_us(1));
-    let candidacy = first(note::CANDIDATE, driver.cluster_mut());
+    let candidacy = first(Note::BecameCandidate, driver.cluster_mut());
     candidacy.map_or(f64::NAN, |at| (at.since(Time::ZERO).as_ms() - TIMEOUT.as_ms()) / SPREAD.as_ms())
 }
 
@@ -103,7 +105,7 @@ fn first_candidacy(seed: u64, servers: u16, live: u16) -> f64 {
 /// failed one, the next starts only after the election timeout, which is longer.
 fn is_split(seed: u64, servers: u16, live: u16, latency: f64) -> bool {
     let mut driver = start_cluster(seed, servers, live, Span::from_ms_f64(SPREAD.as_ms() * latency));
-    let candidacy = first(note::CANDIDATE, driver.cluster_mut());
-    let elected = first(note::LEADER, driver.cluster_mut());
+    let candidacy = first(Note::BecameCandidate, driver.cluster_mut());
+    let elected = first(Note::BecameLeader, driver.cluster_mut());
     candidacy.zip(elected).is_some_and(|(candidacy, elected)| elected.since(candidacy) >= TIMEOUT)
 }

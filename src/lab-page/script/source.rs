@@ -28,7 +28,7 @@ pub(crate) fn ScriptSource(HandleProps { handle }: &HandleProps) -> Html {
     let is_wanted = lookup == Some(Lookup::Unknown) && !clock.playing && !clock.rebuilding;
     // A new request is needed only if the run itself has changed, and not for another selection.
     use_effect_with(
-        is_wanted.then(|| (lab.shown_side(), run.session.hash(), run.session.edit_revision())),
+        is_wanted.then(|| (lab.shown_side(), run.session.hash(), run.session.changes().revision())),
         {
             let handle = handle.clone();
             move |wanted| {

@@ -572,8 +572,8 @@ impl Shell {
         let lab = self.handle.read();
         let sessions = lab.workspace.runs.sides().iter().map(|side| &lab.run(*side).session);
         let undone = sessions
-            .filter(|session| session.can_redo())
-            .map(Session::edit_revision)
+            .filter(|session| session.changes().can_redo())
+            .map(|session| session.changes().revision())
             .reduce(u64::wrapping_add);
         if std::mem::replace(&mut self.undone, undone) != undone {
             platform::keep_run();

@@ -82,7 +82,8 @@ thread_local! {
 /// may have an offer.
 pub(crate) fn follow(lab: &Lab) -> bool {
     // The tools store a changed run for the next visit, so such a run needs them even if they aren't prefetched.
-    if lab.trade.awaits_table() || PREFETCH.get() == Prefetch::Refused && lab.run(Side::A).session.can_undo()
+    if lab.trade.awaits_table()
+        || PREFETCH.get() == Prefetch::Refused && lab.run(Side::A).session.changes().can_undo()
     {
         lazy::wanted();
     }

@@ -35,7 +35,7 @@ impl Titles {
         if workspace.page.mode.is_presenting && a != b && !a.is_empty() && !b.is_empty() {
             return [format!("A: {a}"), format!("B: {b}")];
         }
-        let key = Some(runs.map(|run| (run.session.edit_revision(), run.session.parameters(NodeId(0)))));
+        let key = Some(runs.map(|run| (run.session.changes().revision(), run.session.parameters(NodeId(0)))));
         if self.key != key {
             (self.titles, self.key) = (titles(runs), key);
         }

@@ -220,7 +220,7 @@ fn a_synchronous_primary_waits_for_its_backups_and_failover_is_manual() {
     let why = |action| {
         let mut session = Session::new(scenario("every-copy")).expect("an example is valid");
         session.seek(Time(500_000_000), u64::MAX);
-        session.act(action).expect("possible");
+        session.edit().act(action).expect("possible");
         let mut frame = Frame::default();
         session.frame(&mut frame);
         frame.leaderless
@@ -244,10 +244,10 @@ fn a_leader_that_was_cut_off_discards_its_uncommitted_entries() {
         session.frame(&mut frame);
         let leader = frame.nodes.iter().find(|node| node.replica.leads).expect("elected").id;
         for other in frame.nodes.iter().filter(|node| node.id != leader) {
-            session.act(Action::Cut(leader.into(), other.id.into())).expect("possible");
+            session.edit().act(Action::Cut(leader.into(), other.id.into())).expect("possible");
         }
         session.seek(Time::ZERO + Span::from_ms(cut_ms + 1_000), u64::MAX);
-        session.act(Action::HealAll).expect("possible");
+        session.edit().act(Action::HealAll).expect("possible");
         session.seek(Time::ZERO + Span::from_ms(cut_ms + 1_500), u64::MAX);
         let notes = &session.cluster().about().notes;
         let cuts_off = |kind| {

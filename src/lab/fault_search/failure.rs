@@ -65,7 +65,10 @@ impl FaultSearch {
     pub fn can_return_to_own_run(&self, workspace: &Workspace) -> bool {
         let run = &workspace.runs[Side::A];
         let was_edit = self.shown.as_ref().is_some_and(|shown| shown.came_from.is_some());
-        was_edit && self.shows_failure(run) && run.session.can_undo() && !workspace.runs.is_comparing()
+        was_edit
+            && self.shows_failure(run)
+            && run.session.changes().can_undo()
+            && !workspace.runs.is_comparing()
     }
 
     /// Undoes the opening of the failure, and puts the playhead back where it was.

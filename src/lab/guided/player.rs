@@ -239,7 +239,7 @@ fn set_up(workspace: &mut Workspace, mut setup: RunSetup) -> bool {
 pub(super) fn act(workspace: &mut Workspace, actions: &[StepAction]) {
     for action in actions {
         for &side in workspace.runs.sides() {
-            if let Err(problem) = workspace.runs[side].session.do_step(action.clone()) {
+            if let Err(problem) = workspace.runs[side].session.edit().do_step(action.clone()) {
                 workspace.out.report(&[problem]);
             }
             workspace.refresh(side);

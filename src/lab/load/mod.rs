@@ -143,10 +143,10 @@ pub fn can_change_workload(workspace: &Workspace) -> bool {
 
 /// Replays the run with other settings, and keeps the load's controls open. Returns whether the run has changed.
 fn replay_with(workspace: &mut Workspace, side: Side, scenario: &Scenario) -> bool {
-    let before = workspace.runs[side].session.edit_revision();
+    let before = workspace.runs[side].session.changes().revision();
     workspace.begin_undo_group();
     workspace.edit_from_start(side, scenario.clone());
-    let has_changed = workspace.runs[side].session.edit_revision() != before;
+    let has_changed = workspace.runs[side].session.changes().revision() != before;
     if has_changed {
         workspace.runs[side].load_view.asked = Some(true);
         workspace.resume_after_gesture();

@@ -88,7 +88,7 @@ impl Pin {
     /// has just removed the setting.
     pub(crate) fn check(&mut self, workspace: &mut Workspace) {
         let (Some(name), run) = (&self.name, &workspace.runs[Side::A]) else { return };
-        let revision = Some(run.session.edit_revision());
+        let revision = Some(run.session.changes().revision());
         let is_allowed = !workspace.runs.is_comparing() && workspace.page.assignment().is_none();
         if is_allowed && self.checked == revision {
             return;

@@ -203,6 +203,7 @@ fn a_slide_has_the_slider_after_the_reveal_and_keeps_its_later_repair() {
     play_on(&mut lab, 3_000);
     lab.run_mut(Side::A)
         .session
+        .edit()
         .bookmark(Time::ZERO + Span::from_s(4), "Bo is cut off.")
         .expect("it is valid");
     play_on(&mut lab, 8_000);

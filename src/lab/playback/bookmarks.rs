@@ -19,7 +19,7 @@ pub fn begin(workspace: &mut Workspace) {
 pub fn set_caption(workspace: &mut Workspace, at: Time, caption: &str) {
     let session = &mut workspace.runs[Side::A].session;
     let exists = session.scenario().bookmarks.iter().any(|bookmark| bookmark.at == at);
-    match session.bookmark(at, caption) {
+    match session.edit().bookmark(at, caption) {
         Ok(()) if caption.trim().is_empty() && !exists => {}
         Ok(()) if caption.trim().is_empty() => workspace.report_removal(texts::BOOKMARK_REMOVED),
         Ok(()) => workspace.out.announce(texts::BOOKMARK_SAVED),

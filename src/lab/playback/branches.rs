@@ -17,7 +17,7 @@ pub fn fork(workspace: &mut Workspace, side: Side) {
     if workspace.runs.is_comparing() {
         // In a comparison, both runs just drop their later script steps.
         let revision = workspace.runs.edit_revision();
-        workspace.runs[side].session.fork();
+        workspace.runs[side].session.edit().fork();
         workspace.invalidate(side);
         if workspace.runs.edit_revision() == revision {
             workspace.out.announce(texts::BOTH_FORKED);

@@ -252,7 +252,7 @@ mod tests {
     fn played() -> String {
         let mut session = Session::new(Scenario::default()).expect("valid");
         session.seek(Time(200 * MS), u64::MAX);
-        session.act(Action::Crash(NodeId(0))).expect("allowed");
+        session.edit().act(Action::Crash(NodeId(0))).expect("allowed");
         session.seek(Time(700 * MS - 123_456), u64::MAX);
         session.link().expect("short")
     }

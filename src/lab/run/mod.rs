@@ -206,7 +206,7 @@ impl Run {
         if old.script.is_some() {
             self.earlier_script = Some(old.clone());
         }
-        self.session.edit_grouped(undo_group, scenario)
+        self.session.edit().in_group(undo_group).replace(scenario)
     }
 
     /// Call it when the script has a new step at the playhead, which may start clients that were silent.

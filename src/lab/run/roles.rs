@@ -18,7 +18,7 @@ fn find<T: Copy>(table: &[(&str, T)], name: &str) -> Option<T> {
 
 impl Roles {
     pub(super) fn of(session: &Session) -> Self {
-        let (about, recovery) = (session.about(), session.recovery());
+        let (about, recovery) = (session.about(), &session.profile().recovery);
         Self {
             messages: about.messages.iter().map(|kind| find(recovery.messages, kind.name)).collect(),
             notes: about.notes.iter().map(|kind| find(recovery.notes, kind.name)).collect(),

@@ -141,13 +141,13 @@ impl Setup {
     /// Adds the form's random faults to the script. Both runs of a comparison get the same ones.
     pub fn add_faults(&mut self, workspace: &mut Workspace) {
         let plan = self.faults.fault_plan(workspace.runs[Side::A].session.now());
-        self.add_steps(workspace, (plan.from, plan.until), &|session| session.add_faults(&plan));
+        self.add_steps(workspace, (plan.from, plan.until), &|session| session.edit().add_faults(&plan));
     }
 
     /// The same for crashes from wear.
     pub fn add_wear(&mut self, workspace: &mut Workspace) {
         let wear = self.faults.wear_plan(workspace.runs[Side::A].session.now());
-        self.add_steps(workspace, (wear.from, wear.until), &|session| session.add_wear(&wear));
+        self.add_steps(workspace, (wear.from, wear.until), &|session| session.edit().add_wear(&wear));
     }
 
     fn add_steps(

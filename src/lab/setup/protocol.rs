@@ -3,7 +3,6 @@
 use netsplit_experiments::first_leader;
 use netsplit_experiments::replication_modes::{ReplicationMode, no_replication};
 use netsplit_gradebook::assignment::Permission;
-use netsplit_protocols::profile::DATA_TYPES;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::names::Names;
 use netsplit_scenario::model::{Step, StepAction};
@@ -90,11 +89,11 @@ pub(crate) fn under_mode(
     }
     let (mut scenario, dropped) = convert(mode, &old);
     if is_free
-        && (session.profile().merges_states || DATA_TYPES.contains(&mode.id))
+        && (session.profile().merges_states || mode.is_data_type)
         && let Ok(built) =
             netsplit_scenario::build(&Scenario { partitioning: None, script: Vec::new(), ..scenario.clone() })
     {
-        data_type::fit_updates(&mut scenario, &(built.entry.calls)(&built.parameters));
+        data_type::fit_updates(&mut scenario, &(built.entry.calls)(&built.configuration));
     }
     if is_single_copy(&scenario)
         && scenario.partitioning.is_some()

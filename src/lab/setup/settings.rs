@@ -100,11 +100,11 @@ pub(super) fn set_parameter(
     let old = workspace.runs[side].session.parameters(of.unwrap_or(NodeId(0)));
     let mut new = old.clone();
     let known = enter(name, entry, |form| controls::parameters(&about, &mut new, nodes, form));
-    let choices = netsplit_protocols::find(about.id).map_or(&[][..], |entry| entry.controller_choices());
+    let choices = netsplit_protocols::find(about.id).map_or(&[][..], |entry| entry.controller_choices);
     let needs_controller =
         |place: usize, values: &[u64]| about.parameters[place].is_one_of(choices, values[place]);
     let calls = |values: &[u64]| {
-        netsplit_protocols::find(about.id).map_or_else(Vec::new, |entry| (entry.calls)(values))
+        netsplit_protocols::find(about.id).map_or_else(Vec::new, |entry| (entry.calls)(&values.into()))
     };
     let changes_data_type = data_type::update_of(&calls(&old)) != data_type::update_of(&calls(&new));
     let may_change_load =
@@ -144,7 +144,7 @@ pub(super) fn set_parameter(
             workspace.edit_from_start(side, scenario);
         }
         Some(_) => {
-            workspace.act_in_group(side, Reach::ThisRun, Action::Configure(of, new));
+            workspace.act_in_group(side, Reach::ThisRun, Action::Configure(of, new.into()));
         }
     }
     known

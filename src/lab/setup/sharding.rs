@@ -1,9 +1,11 @@
 //! The controls for the parameters of sharding. They are generated from the schemes' descriptions.
 
 use netsplit_gradebook::assignment::Permission;
-use netsplit_protocols::partitioning::{Partitioner, layout};
+use netsplit_protocols::partitioning::Partitioner;
 use netsplit_scenario::model::{Partitioning, Scenario};
+use netsplit_sim::layout::ShardSettings;
 use netsplit_sim::protocol::Parameter;
+use netsplit_sim::protocol::Settings as _;
 
 use crate::run::Run;
 use crate::run::side::Side;
@@ -26,7 +28,7 @@ pub(crate) fn controls(run: &Run) -> Vec<Control> {
     };
     let mut controls: Vec<Control> = all.into_iter().enumerate().flat_map(control).collect();
     // The number of replicas, then the scheme's own, then the rest.
-    let own = controls.len().saturating_sub(layout::parameters().len());
+    let own = controls.len().saturating_sub(ShardSettings::parameters().len());
     if let Some(rest) = controls.get_mut(1..) {
         rest.rotate_right(own);
     }
@@ -62,7 +64,7 @@ pub(crate) fn set(workspace: &mut Workspace, side: Side, control: &str, entry: &
 
 /// Whether a parameter decides where keys are placed. `place` is its index among all parameters.
 fn is_structural(place: usize, parameter: &Parameter) -> bool {
-    place >= layout::parameters().len() || FROM_START.contains(&parameter.id)
+    place >= ShardSettings::parameters().len() || FROM_START.contains(&parameter.id)
 }
 
 pub(crate) fn change_scheme(scenario: &mut Scenario, to: Option<&'static Partitioner>) {
@@ -77,7 +79,7 @@ pub(crate) fn change_scheme(scenario: &mut Scenario, to: Option<&'static Partiti
     let mut chosen = Partitioning::new(about.id);
     if let Some(old) = old {
         chosen.parameters = old.parameters;
-        let known: Vec<_> = layout::parameters().into_iter().chain(about.parameters).collect();
+        let known: Vec<_> = ShardSettings::parameters().into_iter().chain(about.parameters).collect();
         chosen.parameters.retain(|id, _| known.iter().any(|parameter| parameter.id == id));
         if about.ordered {
             chosen.blocks = old.blocks;

@@ -31,7 +31,7 @@ pub(super) fn report_refit(workspace: &mut Workspace, old: Timeouts) {
     if let Some(((parameter, from), (_, to))) = old.0.iter().zip(&new.0).find(|(old, new)| old.1 != new.1) {
         let text =
             texts::timeouts_refitted(parameter.title, units::span(Span(*to)), units::span(Span(*from)));
-        run.timeouts_before_refit = Some((old.0, run.session.edit_revision()));
+        run.timeouts_before_refit = Some((old.0, run.session.changes().revision()));
         workspace.out.dismiss(&|notice| notice.offer == Some(Offer::KeepTimeouts));
         workspace.out.offer(Tone::Plain, text, Offer::KeepTimeouts);
     }
@@ -40,7 +40,7 @@ pub(super) fn report_refit(workspace: &mut Workspace, old: Timeouts) {
 /// The offer ends with the user's next change of the run, so that its notice doesn't stay in the way.
 pub(crate) fn withdraw_outdated_offer(workspace: &mut Workspace) {
     let run = &workspace.runs[Side::A];
-    if run.timeouts_before_refit.as_ref().is_some_and(|(_, edit)| *edit == run.session.edit_revision()) {
+    if run.timeouts_before_refit.as_ref().is_some_and(|(_, edit)| *edit == run.session.changes().revision()) {
         return;
     }
     workspace.out.dismiss(&|notice| notice.offer == Some(Offer::KeepTimeouts));

@@ -1,11 +1,12 @@
 //! Changes to a sharded cluster: splitting a range, dragging a split point, assigning a shard to a node, and moving a node into or
 //! out of the cluster. Each is undone in one step. If the cluster refuses it, a notice explains why.
 
-use netsplit_protocols::partitioning::{Block, Layout};
+use netsplit_protocols::partitioning::Partitioned;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::layout::{Block, Layout};
 use netsplit_sim::sharding::ControllerRole;
 
 use super::band::demand;

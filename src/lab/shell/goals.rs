@@ -53,7 +53,8 @@ impl Lab {
         } else if losses.overwritten.iter().any(|write| write.op == op) {
             Subject::OverwrittenWrite(op)
         } else {
-            let requests = run.session.requests(Window { from: Time::ZERO, to: run.session.now() });
+            let now = run.session.now();
+            let requests = run.session.requests(Window { from: Time::ZERO, to: now });
             match requests.iter().find(|one| one.op == op)? {
                 request if !request.succeeded => Subject::Unserved(op),
                 request if request.versions_behind > Some(0) => Subject::StaleRead(op),

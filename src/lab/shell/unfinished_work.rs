@@ -80,7 +80,7 @@ impl Lab {
         let is_first_screen = !self.unfinished.has_started()
             && self.page().route == Route::Lab
             && !self.page().is_embedded()
-            && !self.run(Side::A).session.can_undo();
+            && !self.run(Side::A).session.changes().can_undo();
         if is_first_screen && stored(unfinished::STORED_NEW_RUN).is_some_and(|value| !value.is_empty()) {
             self.unfinished.offer_run(&mut self.workspace.out);
         }
@@ -127,7 +127,8 @@ impl Lab {
             open.as_ref().filter(|open| self.unfinished.is_newly_opened(open) && !open.is_submission);
         let stored = opened.and_then(|open| self.unfinished.find(open.work.kind, open.work.id)).cloned();
         // This code is downloaded after the first gesture, which may have changed the run already.
-        let is_changed = is_first && kind == Some(Kind::Run) && self.run(Side::A).session.can_undo();
+        let is_changed =
+            is_first && kind == Some(Kind::Run) && self.run(Side::A).session.changes().can_undo();
         let changed = opened.filter(|_| is_changed && stored.is_none()).map(|open| open.work.clone());
         self.unfinished.track(&mut self.workspace.out, open);
         if let Some(work) = changed {

@@ -9,7 +9,6 @@ use netsplit_sim::time::Time;
 
 use super::sequence::Stop;
 use super::texts;
-use crate::describe::wording::is_timeout;
 use crate::page::emphasis::{Screens, for_screen, plain};
 use crate::results::why::bars::{Bar, Look};
 use crate::results::why::explanation::Explanation;
@@ -212,7 +211,7 @@ fn trouble(run: &Run, subject: Subject) -> Option<(Operation, Trouble)> {
             Trouble::Forged(op)
         }
         (Subject::StaleRead(_), _) => Trouble::Stale(op),
-        (_, Outcome::Unknown(why)) if is_timeout(why) => Trouble::TimedOut(op),
+        (_, Outcome::Unknown(why)) if why.is_timeout() => Trouble::TimedOut(op),
         (_, Outcome::Refused(_)) => Trouble::Refused(op),
         _ => return None,
     };

@@ -74,7 +74,7 @@ pub(super) fn caption(run: &Run, record: &Record) -> Option<String> {
 
 /// The silence after which a node gives up on its leader.
 pub(super) fn patience(run: &Run, node: NodeId) -> Span {
-    Span(run.session.recovery().silence.iter().filter_map(|id| run.parameter(node, id)).sum())
+    Span(run.session.profile().recovery.silence.iter().filter_map(|id| run.parameter(node, id)).sum())
 }
 
 /// The fraction of a node's timeout that is left, and that time if the node has already chosen it.

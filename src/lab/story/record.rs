@@ -141,7 +141,7 @@ impl Record {
             heard.filter(|heard| *heard >= self.took_over).map(|heard| run.time_of(id).since(heard));
         let knows_leader = silence.is_some() || self.took_over == Time::ZERO;
         // A backup also suspects other backups.
-        let usual = run.parameter(node, run.session.recovery().silence.first()?)?;
+        let usual = run.parameter(node, run.session.profile().recovery.silence.first()?)?;
         let is_election = run.roles.election_timer.is_some();
         if !is_election && (!knows_leader || silence.is_some_and(|silence| silence.0 < usual + usual / 4)) {
             return None;

@@ -77,7 +77,7 @@ impl Trade {
             return None;
         }
         let run = &mut workspace.runs[Side::A];
-        let revision = run.session.edit_revision();
+        let revision = run.session.changes().revision();
         // The table's own replay may not have reached the faults yet.
         let (period, changed) = match self.designs_at(revision) {
             Some(designs) => (Some(designs.period), designs.changed),
@@ -99,7 +99,7 @@ impl Trade {
         let Before { scenario: mut latest, revision, source, .. } = before;
         let run = &workspace.runs[Side::A];
         let current = run.session.scenario();
-        if run.session.edit_revision() == revision || !can_compare(workspace) {
+        if run.session.changes().revision() == revision || !can_compare(workspace) {
             return None;
         }
         // A protocol's setting applies at the playhead, so only the time after it says anything. The pinned slider adds no
@@ -124,7 +124,7 @@ impl Trade {
         if let Some(kept) = kept.filter(|kept| have_same_conditions(kept, current)) {
             designs.latest = Some(std::mem::replace(&mut designs.previous, kept));
         }
-        self.forget_run(run.session.edit_revision());
+        self.forget_run(run.session.changes().revision());
         self.designs = Some(designs);
         Some(period)
     }

@@ -64,9 +64,8 @@ pub(super) fn have_same_conditions(old: &Scenario, new: &Scenario) -> bool {
     let events = |scenario: &Scenario| -> Vec<Time> {
         scenario.script.iter().filter(is_event).map(|step| step.at).collect()
     };
-    let purpose = |scenario: &Scenario| {
-        netsplit_protocols::find(&scenario.protocol.name).map(netsplit_protocols::Entry::purpose)
-    };
+    let purpose =
+        |scenario: &Scenario| netsplit_protocols::find(&scenario.protocol.name).map(|entry| entry.purpose);
     (old.seed, old.keys, old.network) == (new.seed, new.keys, new.network)
         && old.clients.iter().map(requests).eq(new.clients.iter().map(requests))
         && events(old) == events(new)

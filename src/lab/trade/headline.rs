@@ -24,7 +24,7 @@ impl Trade {
         let (now, is_problem) = (run.session.now(), is_problem(run, &live.status));
         // An assignment's headline is about its goals.
         let is_free = workspace.page.assignment().is_none();
-        match (self.designs_at(run.session.edit_revision()), &self.shown) {
+        match (self.designs_at(run.session.changes().revision()), &self.shown) {
             (Some(designs), _) if now < designs.changed => live,
             (Some(designs), Some(shown)) if designs.is_measured => {
                 let pair = Pair::of(&shown.outcomes);

@@ -137,7 +137,7 @@ impl Trade {
 
     /// Whether the table describes the run at its playhead.
     pub(crate) fn is_comparing(&self, run: &Run) -> bool {
-        self.designs_at(run.session.edit_revision())
+        self.designs_at(run.session.changes().revision())
             .is_some_and(|designs| designs.changed <= run.session.now())
     }
 
@@ -170,7 +170,7 @@ impl Trade {
     }
 
     pub(crate) fn add_to_link(&self, run: &Run, view: &mut Suffix) {
-        let revision = run.session.edit_revision();
+        let revision = run.session.changes().revision();
         if let Some(Linked { code, period, .. }) =
             self.linked.as_ref().filter(|link| link.revision == revision)
         {
@@ -187,11 +187,11 @@ impl Trade {
 
     pub(crate) fn open_link(&mut self, run: &Run, view: &Suffix) {
         self.reset();
-        self.revision = Some(run.session.edit_revision());
+        self.revision = Some(run.session.changes().revision());
         self.linked = view.get(suffix::BEFORE).map(|code| Linked {
             code: code.to_owned(),
             period: view.get(suffix::PERIOD).unwrap_or_default().to_owned(),
-            revision: run.session.edit_revision(),
+            revision: run.session.changes().revision(),
         });
     }
 
@@ -202,8 +202,8 @@ impl Trade {
             return self.reset();
         }
         let run = &workspace.runs[Side::A];
-        if self.revision != Some(run.session.edit_revision()) {
-            self.forget_run(run.session.edit_revision());
+        if self.revision != Some(run.session.changes().revision()) {
+            self.forget_run(run.session.changes().revision());
             self.designs = self.designs.take().and_then(|designs| designs.after_edit(run));
         }
         let is_in_settings = workspace.page.is_open(Panel::SETUP);
@@ -352,8 +352,10 @@ impl Trade {
     /// Performs the offer, as one step of undo. Returns the table's period, if the run has another design now.
     pub(crate) fn accept(&mut self, workspace: &mut Workspace) -> Option<Period> {
         let previous = &workspace.runs[Side::A].session;
-        let search =
-            self.search.as_ref().filter(|search| search.situation.revision == previous.edit_revision())?;
+        let search = self
+            .search
+            .as_ref()
+            .filter(|search| search.situation.revision == previous.changes().revision())?;
         let (offer, previous, Situation { period, changed, .. }) =
             (self.offer.take()?, previous.scenario().clone(), search.situation.clone());
         match offer.command.clone() {
@@ -368,7 +370,7 @@ impl Trade {
                     return None;
                 }
                 let run = &workspace.runs[Side::A];
-                self.forget_run(run.session.edit_revision());
+                self.forget_run(run.session.changes().revision());
                 let previous = remedy.baseline(&previous, run.session.scenario());
                 self.designs = Some(Designs::new(run, previous, period, changed).with_goal(goal));
                 self.accepted = Some(offer);

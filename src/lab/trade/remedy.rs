@@ -53,7 +53,7 @@ pub(super) fn modes(workspace: &Workspace) -> Vec<Remedy> {
     }
     let own = replication_modes::current(&run.session).map(|mode| mode.id);
     let is_store = |mode: &&ReplicationMode| {
-        netsplit_protocols::find(mode.protocol).is_some_and(|entry| entry.purpose() == Purpose::Store)
+        netsplit_protocols::find(mode.protocol).is_some_and(|entry| entry.purpose == Purpose::Store)
     };
     let others = replication_modes::offered(run.session.scenario()).into_iter().filter(is_store);
     others.filter(|mode| Some(mode.id) != own).map(|mode| Remedy::Mode(mode.id)).collect()
@@ -85,7 +85,7 @@ pub(super) fn settings(workspace: &Workspace) -> Vec<Remedy> {
     let stranded: Vec<ClientId> =
         run.frame.clients.iter().filter(|client| is_stranded(run, client)).map(|client| client.id).collect();
     let of_clients = !stranded.is_empty() && !run.is_locked(Lock::Workload);
-    let (recovery, is_free) = (run.session.recovery(), run.locks().is_empty());
+    let (recovery, is_free) = (&run.session.profile().recovery, run.locks().is_empty());
     let is_manual = run.frame.leaderless == Some(Leaderless::ByHand) && run.voters().len() > 2;
     // Without pre-vote, a node that was cut off deposes the leader when it is back.
     let is_repaired = run.incident().times_of(ChangeKind::Repair).next().is_some();

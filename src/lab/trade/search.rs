@@ -46,7 +46,7 @@ impl Situation {
         }
         let period = table.or_else(|| period::of(run))?;
         Some(Self {
-            revision: run.session.edit_revision(),
+            revision: run.session.changes().revision(),
             changed: period::changed(run),
             period,
             remedies,

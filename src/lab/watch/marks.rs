@@ -57,7 +57,7 @@ pub(super) struct Marks {
 impl Marks {
     pub(super) fn new(run: &Run, cluster: &Cluster, key: Key) -> Self {
         let mut marks = Self { seen: cluster.trace().len(), ..Self::default() };
-        if run.session.recovery().notes.iter().any(|(_, role)| *role == NoteRole::ChangedHints) {
+        if run.session.profile().recovery.notes.iter().any(|(_, role)| *role == NoteRole::ChangedHints) {
             run.frame.nodes.iter().for_each(|node| marks.look_for_hint(cluster, node.id, key));
         }
         marks

@@ -104,7 +104,7 @@ impl Watch {
             self.spread[side].follow(run, values, latest(run, values)[0]);
             if side == Side::A && has_details(run, values) {
                 self.record(run, values);
-                if run.session.recovery().has_log {
+                if run.session.profile().recovery.has_log {
                     self.logs.follow(run, values);
                 }
             }
@@ -136,7 +136,7 @@ impl Watch {
     /// Call it when a run's past has changed.
     pub(crate) fn invalidate(&mut self, side: Side, run: &Run) {
         (self.spread[side], self.tape, self.logs) = Default::default();
-        self.pace.take_if(|pace| pace.revision != run.session.edit_revision());
+        self.pace.take_if(|pace| pace.revision != run.session.changes().revision());
         self.offers.invalidate();
     }
 

@@ -68,7 +68,7 @@ impl Watch {
         });
         let found = values.and_then(|values| Some((Words { run, values }, finding(run, values)?)));
         let Some((words, finding)) = found else { return self.offers.invalidate() };
-        let question = (finding, run.session.edit_revision());
+        let question = (finding, run.session.changes().revision());
         if self.offers.searched.as_ref().is_none_or(|(asked, _)| *asked != question) {
             self.offers.searched = Some((question, search(&words, finding)));
         }
@@ -81,7 +81,7 @@ impl Watch {
 
     /// The price of the offer, or else that of the offer that the user has just accepted.
     pub fn price(&self, workspace: &Workspace) -> Option<String> {
-        let revision = workspace.runs[Side::A].session.edit_revision();
+        let revision = workspace.runs[Side::A].session.changes().revision();
         let accepted =
             self.offers.accepted.as_ref().filter(|(then, _)| *then == revision && workspace.is_watching());
         match (self.offers.current(), accepted) {
@@ -102,8 +102,10 @@ impl Watch {
             workspace.example = None;
             workspace.seek(Side::A, at);
             self.pace = read.map(|number| Pace::start(workspace, number));
-            self.offers.accepted =
-                Some((workspace.runs[Side::A].session.edit_revision(), texts::with_price(phrase, price)));
+            self.offers.accepted = Some((
+                workspace.runs[Side::A].session.changes().revision(),
+                texts::with_price(phrase, price),
+            ));
             workspace.out.push(Effect::Show("status"));
         }
     }

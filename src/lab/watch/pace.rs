@@ -37,7 +37,7 @@ impl Pace {
             from: run.session.seek_target(),
             ms_per_second: run.slow_motion_ms(),
             was_skipped: false,
-            revision: run.session.edit_revision(),
+            revision: run.session.changes().revision(),
         }
     }
 

@@ -41,7 +41,7 @@ impl Replayed {
         let (mut sent, mut last_sent) = (0_usize, Time::ZERO);
         for mut step in script {
             if let Some(next) = original(sent).filter(|_| is_request(&step)) {
-                replay.session.edit(scenario.clone()).ok()?;
+                replay.session.edit().replace(scenario.clone()).ok()?;
                 replay.play_to(last_sent)?;
                 for number in (0..sent).filter(|number| {
                     original(*number).is_some_and(|one| one.returned_event < next.invoked_event)
@@ -54,7 +54,7 @@ impl Replayed {
             step.at += replay.delay;
             scenario.script.push(step);
         }
-        replay.session.edit(scenario).ok()?;
+        replay.session.edit().replace(scenario).ok()?;
         replay.play_to(last_sent)?;
         replay.wait_for(sent.checked_sub(1)?)?;
         Some(replay)

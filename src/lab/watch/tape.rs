@@ -96,7 +96,7 @@ impl Tape {
                 let view = cluster.view(node);
                 track.ownership = Ownership::of(node, &view, self.history.key);
                 track.entries = entries_of(&view.keys, self.history.key).to_vec();
-                if run.session.recovery().has_log && has_marks {
+                if run.session.profile().recovery.has_log && has_marks {
                     self.marks.look_at_log(cluster, &self.history, node);
                 }
             }

@@ -70,7 +70,8 @@ impl Workspace {
         let has_playhead = progress.slug.is_none() && !self.page.route.is_chapter();
         let session = &self.runs[Side::A].session;
         let playhead = if has_playhead { session.seek_target() } else { Time::ZERO };
-        let has_steps = session.can_undo() || session.can_redo() || !self.history.runs.is_empty();
+        let has_steps =
+            session.changes().can_undo() || session.changes().can_redo() || !self.history.runs.is_empty();
         let is_own = !is_borrowed && (has_steps || session.horizon() > playhead);
         if has_more || is_own {
             let (kept, branches, history) =
@@ -152,7 +153,7 @@ impl Workspace {
     fn catch_up(&mut self, side: Side, code: &str, stored: &SavedSession) -> Option<(Time, Option<u64>)> {
         let shared = link::decode(code).ok()?;
         let is_older = stored.scenario() != &shared.scenario && stored.can_reach(&shared.scenario);
-        if is_older || self.runs[side].session.edit(shared.scenario).is_err() {
+        if is_older || self.runs[side].session.edit().replace(shared.scenario).is_err() {
             return None;
         }
         self.invalidate(side);
@@ -165,7 +166,7 @@ impl Workspace {
         if self.page.is_embedded() {
             return None;
         }
-        let revision = |run: &Run| run.session.edit_revision() + 1;
+        let revision = |run: &Run| run.session.changes().revision() + 1;
         let (a, b) = (revision(&self.runs[Side::A]), self.runs.both().map_or(0, |[_, b]| revision(b)));
         let state = ([self.run_id(), a, b, self.branches.touched], self.scene.clone(), self.choices());
         if self.saved.written.as_ref() == Some(&state) {

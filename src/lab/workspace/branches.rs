@@ -49,7 +49,7 @@ impl Branches {
         } else if let Some(branch) = self.find(self.current) {
             branch.kept = Rc::new(session.save());
         }
-        session.fork();
+        session.edit().fork();
         self.touched += 1;
         let number = self.all.iter().map(|branch| branch.number + 1).max().unwrap_or(0);
         let from = Some((self.current, session.now()));

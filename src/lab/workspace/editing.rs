@@ -66,10 +66,10 @@ impl Workspace {
         let group = self.undo_group;
         let mirrored = (reach == Reach::BothRuns && self.runs.is_comparing())
             .then(|| translate(&action, &self.runs[side].session, &self.runs[side.other()].session));
-        let there =
-            mirrored.map(|action| move |session: &mut Session| session.act_grouped(group, action.clone()?));
+        let there = mirrored
+            .map(|action| move |session: &mut Session| session.edit().in_group(group).act(action.clone()?));
         let there = there.as_ref().map(|change| change as Change<'_>);
-        let is_done = self.change(side, &|session| session.act_grouped(group, action.clone()), there);
+        let is_done = self.change(side, &|session| session.edit().in_group(group).act(action.clone()), there);
         // A scene's run opens paused, and its reader doesn't expect to press Play after “Buy”.
         let is_a_reader = self.runs[side].is_from_scene() && !self.page.shows_all_controls();
         self.clock.playing |= is_done && is_a_reader && matches!(action, Action::Operate(..));
@@ -99,8 +99,8 @@ impl Workspace {
 
     /// Sets a parameter of one run's sharding scheme at the playhead.
     pub(crate) fn configure_sharding(&mut self, side: Side, id: &str, value: u64) {
-        let group = Some(self.undo_group);
-        self.change(side, &|session| session.configure_partitioning(id, value, group), None);
+        let group = self.undo_group;
+        self.change(side, &|session| session.edit().in_group(group).configure_partitioning(id, value), None);
     }
 
     /// Adds a step to this side's script, and optionally another to the other side's.

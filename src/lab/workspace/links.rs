@@ -159,7 +159,7 @@ impl Workspace {
             [Err(problems), _] => return self.refuse_pair(Side::A, &problems),
             [_, Err(problems)] => return self.refuse_pair(Side::B, &problems),
         };
-        if has_a && self.runs[Side::A].session.edit(a.scenario().clone()).is_ok() {
+        if has_a && self.runs[Side::A].session.edit().replace(a.scenario().clone()).is_ok() {
             self.invalidate(Side::A);
             self.keep_runs_for_undo();
         } else {

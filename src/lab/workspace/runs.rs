@@ -95,7 +95,7 @@ impl Runs {
 
     /// A number that changes whenever either run is changed.
     pub(crate) fn edit_revision(&self) -> u64 {
-        self.all().map(|run| run.session.edit_revision()).sum()
+        self.all().map(|run| run.session.changes().revision()).sum()
     }
 
     pub(super) fn start_comparison(&mut self, b: Run) {

@@ -296,8 +296,8 @@ mod tests {
         let scenario = Scenario { seed, note: (0..words).map(word).collect(), ..Scenario::default() };
         let mut session = Session::new(scenario).expect("valid");
         for _ in 0..times {
-            session.act(Action::Crash(NodeId(0))).expect("possible");
-            session.act(Action::Restart(NodeId(0))).expect("possible");
+            session.edit().act(Action::Crash(NodeId(0))).expect("possible");
+            session.edit().act(Action::Restart(NodeId(0))).expect("possible");
         }
         session
     }

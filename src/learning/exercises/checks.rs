@@ -7,7 +7,7 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{Call, History, Operation, Outcome};
 use netsplit_sim::ids::Value;
 use netsplit_sim::protocol::Promise;
-use netsplit_sim::reasons;
+use netsplit_sim::reasons::Reason;
 use netsplit_sim::setup::Home;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
@@ -252,10 +252,10 @@ impl Checks<'_> {
             failed.filter_map(|one| Some((one.returned?, one))).min_by_key(|(at, _)| *at)?;
         let (client, call) = (self.names.client(operation.client), describe::call(operation.call));
         let outcome = match operation.outcome {
-            Outcome::Unknown(reasons::CLIENT_TIMEOUT) => {
+            Outcome::Unknown(Reason::ClientTimeout) => {
                 texts::no_response(units::span(at.since(operation.invoked)))
             }
-            Outcome::Refused(why) | Outcome::Unknown(why) => why.to_owned(),
+            Outcome::Refused(why) | Outcome::Unknown(why) => why.to_string(),
             _ => unreachable!("the operation has ended without success"),
         };
         let finding = if self.is_final(operation.id.0) {

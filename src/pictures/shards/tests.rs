@@ -92,7 +92,7 @@ pub(crate) fn frame(map: &ShardMap, nodes: u16) -> Frame {
             lie: None,
             queue: 0,
             utilisation: 0.0,
-            parameters: Vec::new(),
+            configuration: Rc::default(),
             replica: ReplicaView { sharding: Some(sharding), ..ReplicaView::default() },
             stamp: Default::default(),
         }

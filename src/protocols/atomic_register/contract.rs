@@ -1,50 +1,55 @@
 //! The guarantees of the atomic register.
 
-use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
-
+use super::{Settings, WriteBack};
 use crate::describe::tolerance as of;
+use crate::prelude::*;
 
-pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
-    let majority = nodes / 2 + 1;
-    let writes_back = parameters[0] == 0;
-    // Without write-back, even an acknowledged write can be lost. A failed write that a read has already
-    // returned may have a higher tag, and reappear.
-    let promises = if writes_back {
-        vec![Promise::NoLostWrites, Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads]
-    } else {
-        Vec::new()
-    };
-    Contract {
-        consistency: if writes_back { Consistency::Linearizable } else { Consistency::None },
-        durability: "An acknowledged write is on the disks of a majority of the replicas.",
-        reads: Needs::Any(majority),
-        writes: Needs::Any(majority),
-        promises,
-        tolerances: tolerances(nodes, majority),
-        overwrites: false,
-        by_hand: Vec::new(),
+impl Guarantees for Settings {
+    fn contract(&self, nodes: u16) -> Contract {
+        let majority = nodes / 2 + 1;
+        let writes_back = self.write_back == WriteBack::On;
+        // Without write-back, even an acknowledged write can be lost. A failed write that a read has already
+        // returned may have a higher tag, and reappear.
+        let promises = if writes_back {
+            vec![
+                Promise::NoLostWrites,
+                Promise::Linearizable,
+                Promise::ReadYourWrites,
+                Promise::MonotonicReads,
+            ]
+        } else {
+            Vec::new()
+        };
+        Contract {
+            consistency: if writes_back { Consistency::Linearizable } else { Consistency::None },
+            durability: "An acknowledged write is on the disks of a majority of the replicas.",
+            reads: Needs::Any(majority),
+            writes: Needs::Any(majority),
+            promises,
+            tolerances: tolerances(nodes, majority),
+            overwrites: false,
+            by_hand: Vec::new(),
+        }
     }
-}
 
-/// See [`crate::profile::Profile::why_not_guaranteed`].
-pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
-    Some(match promise {
-        Promise::ReadAtomic => return None,
-        Promise::Converges => {
-            "A write needs only a majority, and nothing repairs the other replicas in the background."
-        }
-        Promise::Linearizable | Promise::MonotonicReads => {
-            "Read write-back is off, so one read can return a new value and a later read the old one."
-        }
-        _ => {
-            "Read write-back is off, so an incomplete write can reappear later and replace an acknowledged one."
-        }
-    })
-}
+    fn calls(&self) -> Vec<CallKind> {
+        vec![CallKind::Read, CallKind::Write, CallKind::Delete]
+    }
 
-pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
-    vec![CallKind::Read, CallKind::Write, CallKind::Delete]
+    fn why_not_guaranteed(&self, _nodes: u16, promise: Promise) -> Option<&'static str> {
+        Some(match promise {
+            Promise::ReadAtomic => return None,
+            Promise::Converges => {
+                "A write needs only a majority, and nothing repairs the other replicas in the background."
+            }
+            Promise::Linearizable | Promise::MonotonicReads => {
+                "Read write-back is off, so one read can return a new value and a later read the old one."
+            }
+            _ => {
+                "Read write-back is off, so an incomplete write can reappear later and replace an acknowledged one."
+            }
+        })
+    }
 }
 
 fn tolerances(nodes: u16, majority: u16) -> Vec<Tolerance> {

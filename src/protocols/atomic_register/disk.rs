@@ -1,9 +1,8 @@
 //! The state that survives a crash.
 
-use netsplit_sim::durable_parts;
-
 use crate::parts::request_memory::RequestMemory;
 use crate::parts::store::Store;
+use crate::prelude::*;
 
 #[derive(Clone, Debug, Default)]
 pub struct Disk {

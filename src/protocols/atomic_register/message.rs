@@ -1,43 +1,45 @@
-//! The messages and timers of the atomic register.
+//! The messages of the atomic register.
 
-use netsplit_sim::ids::{Key, OpId, Value, Version};
-use netsplit_sim::protocol::Label;
+use netsplit_sim::observe::caption::Caption;
 
+use super::captions;
 use crate::parts::store::Cell;
+use crate::prelude::*;
 
-#[derive(Clone, Debug, Hash)]
-pub enum Message {
-    /// The coordinator asks a replica for its value and tag.
-    Query(OpId, Key),
-    /// The reply to `Query`.
-    Holds(OpId, Option<Cell>),
-    /// The coordinator asks a replica to store a value, unless it has one with a higher tag.
-    Store(OpId, Key, Cell),
-    /// A replica acknowledges that this tag, or a higher one, is on its disk.
-    Stored(OpId, Version),
+kinds! {
+    #[derive(Clone, Debug, Hash)]
+    pub enum Message {
+        /// The coordinator asks a replica for its value and tag (version).
+        Query(OpId, Key),
+        /// The replica sends its value and tag.
+        Holds(OpId, Option<Cell>),
+        /// The coordinator asks a replica to store a value and its tag.
+        Store(OpId, Key, Cell),
+        /// The replica has this tag or a greater one on disk.
+        Stored(OpId, Version),
+    }
 }
 
-#[derive(Clone, Copy, Debug)]
-pub enum Timer {
-    Deadline(OpId),
-    Again(OpId),
-}
+impl protocol::Message for Message {
+    type Kind = Self;
 
-impl Message {
-    pub(super) fn forge(&mut self, value: Value) {
+    fn label(&self) -> Label {
+        match *self {
+            Self::Query(op, _) | Self::Holds(op, None) => Label::new(self, 44).of(op),
+            Self::Holds(op, Some(_)) => Label::new(self, 72).of(op),
+            Self::Store(op, key, cell) => Label::new(self, 72).of(op).carrying(key, cell.version),
+            Self::Stored(op, _) => Label::new(self, 48).of(op),
+        }
+    }
+
+    fn forge(&mut self, value: Value) {
         match self {
             Self::Holds(_, Some(cell)) | Self::Store(_, _, cell) => cell.value = value,
             Self::Holds(_, None) | Self::Query(..) | Self::Stored(..) => {}
         }
     }
 
-    pub(super) fn label(&self) -> Label {
-        let (kind, bytes, op, version) = match self {
-            Self::Query(op, _) => (0, 44, *op, None),
-            Self::Holds(op, cell) => (1, if cell.is_some() { 72 } else { 44 }, *op, None),
-            Self::Store(op, key, cell) => (2, 72, *op, Some((*key, cell.version))),
-            Self::Stored(op, _) => (3, 48, *op, None),
-        };
-        Label { kind, bytes, op: Some(op), version }
+    fn caption(&self) -> Option<Caption> {
+        Some(captions::caption(self))
     }
 }

@@ -45,40 +45,30 @@ mod message;
 mod phases;
 mod portable;
 pub(crate) mod profile;
+mod settings;
 mod view;
-
-use netsplit_watch_macro::watched;
 
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedMap;
-use netsplit_sim::frame::{Inspection, ReplicaView};
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, OpId, Value};
-use netsplit_sim::observe::caption::Caption;
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Context, HealthCheck, Label, Protocol, Readiness, Request};
-use netsplit_sim::time::Span;
 
+use crate::parts::Refusal;
 use crate::parts::store::Cell;
-use crate::texts;
+use crate::prelude::*;
 
-use about::NOTE_SENT_AGAIN;
-pub use contract::{calls, contract};
+pub use about::{Note, Timer};
 pub use disk::Disk;
 pub use flaws::Flaw;
-pub use message::{Message, Timer};
-use phases::{Operation, Phase};
+pub use message::Message;
 pub use portable::Parcel;
+pub use settings::{Settings, WriteBack};
+
+use phases::{Operation, Phase};
 
 #[derive(Clone)]
 pub struct AtomicRegister {
     me: NodeId,
     nodes: u16,
-    write_back: bool,
-    timeout: Span,
-    retransmit: Span,
-    flaw: Flaw,
-
+    settings: Settings,
     disk: Disk,
 
     /// The operations that this node coordinates. They are lost in a crash.
@@ -96,15 +86,8 @@ impl AtomicRegister {
         u32::from(self.nodes) / 2 + 1
     }
 
-    fn configure(&mut self, parameters: &[u64]) {
-        self.write_back = parameters[0] == 0;
-        self.timeout = Span(parameters[1]);
-        self.retransmit = Span(parameters[2]);
-        self.flaw = Flaw::at(parameters, 3);
-    }
-
     fn sync(&self, context: &mut Context<'_, Self>) {
-        if self.flaw != Flaw::ConfirmsBeforeSync {
+        if self.settings.flaw != Flaw::ConfirmsBeforeSync {
             context.sync();
         }
     }
@@ -121,30 +104,21 @@ impl AtomicRegister {
 
 #[watched]
 impl Protocol for AtomicRegister {
+    type Settings = Settings;
     type Message = Message;
     type Timer = Timer;
-    type Stable = Disk;
+    type Note = Note;
+    type Command = Never;
+    type Disk = Disk;
 
-    fn about() -> About {
-        about::about()
+    const NAME: Name = about::NAME;
+    const DRAWING: Drawing<Self> = Drawing { inspect: Self::inspect, ..Drawing::NONE };
+
+    fn boot(me: NodeId, nodes: u16, settings: &Settings, disk: Disk) -> Self {
+        Self { me, nodes, settings: *settings, disk, operations: OrderedMap::new() }
     }
 
-    fn boot(me: NodeId, nodes: u16, parameters: &[u64], disk: Disk) -> Self {
-        let mut replica = Self {
-            me,
-            nodes,
-            write_back: true,
-            timeout: Span::ZERO,
-            retransmit: Span::ZERO,
-            flaw: Flaw::None,
-            disk,
-            operations: OrderedMap::new(),
-        };
-        replica.configure(parameters);
-        replica
-    }
-
-    fn stable(&mut self) -> &mut Disk {
+    fn disk(&mut self) -> &mut Disk {
         &mut self.disk
     }
 
@@ -157,7 +131,7 @@ impl Protocol for AtomicRegister {
             Call::Read { .. } => self.query(request, context),
             Call::Write { value, .. } => self.write(request, value, context),
             Call::Cas { .. } | Call::Add { .. } => {
-                context.reply(request, Answer::Refused(texts::ONLY_REGISTERS));
+                context.reply(request, Answer::Refused(Refusal::OnlyRegisters.reason()));
             }
             Call::Insert { .. } | Call::Remove { .. } => {
                 context.reply(request, crate::parts::state_machine::NO_SETS);
@@ -202,39 +176,23 @@ impl Protocol for AtomicRegister {
             Timer::Deadline(op) => self.deadline(op, context),
             Timer::Again(op) => {
                 if let Some(operation) = self.operations.get_mut(&op) {
-                    operation.retransmit_timer = context.set_timer(self.retransmit, Timer::Again(op));
-                    context.note(NOTE_SENT_AGAIN);
+                    operation.retransmit_timer =
+                        context.set_timer(self.settings.retransmit, Timer::Again(op));
+                    context.note(Note::SentAgain);
                     self.ask(op, context);
                 }
             }
         }
     }
 
-    fn on_configure(&mut self, parameters: &[u64], _context: &mut Context<'_, Self>) {
-        self.configure(parameters);
+    fn on_order(&mut self, order: Order<'_, Self>, _context: &mut Context<'_, Self>) {
+        if let Order::Configure(settings) = order {
+            self.settings = *settings;
+        }
     }
 
     fn readiness(&self, check: &HealthCheck) -> Readiness {
         Readiness::with_quorum(check.reached.count() >= self.majority(), Nodes::first(self.nodes.into()))
-    }
-
-    fn forge(message: &mut Message, value: Value) {
-        message.forge(value);
-    }
-
-    fn label(message: &Message) -> Label {
-        message.label()
-    }
-
-    fn caption(message: &Message) -> Option<Caption> {
-        captions::caption(message)
-    }
-
-    fn timer_label(timer: Timer) -> u8 {
-        match timer {
-            Timer::Deadline(_) => 0,
-            Timer::Again(_) => 1,
-        }
     }
 
     fn view(&self, view: &mut ReplicaView) {
@@ -242,22 +200,21 @@ impl Protocol for AtomicRegister {
         self.disk.store.view(view);
     }
 
-    fn inspect(&self, inspection: &mut Inspection) {
-        self.fill_inspection(inspection);
-    }
-
-    fn keeps(&self, written: &Written) -> bool {
-        let held = self.disk.store.get(written.key);
-        held.is_some_and(|cell| cell.op == written.op || cell.version >= written.version)
-    }
-
-    /// A value that this node has read or is writing may still reach other nodes.
-    fn remembers(&self, written: &Written) -> bool {
+    fn keeps(&self, written: &Written, place: Place) -> bool {
         let carries_write = |operation: &Operation| match operation.phase {
             Phase::Query { best: Some(cell), .. } | Phase::Propagate(cell) => cell.op == written.op,
             Phase::Query { best: None, .. } => false,
         };
-        self.operations.contains_key(&written.op) || self.operations.values().any(carries_write)
+        match place {
+            Place::Disk => {
+                let held = self.disk.store.get(written.key);
+                held.is_some_and(|cell| cell.op == written.op || cell.version >= written.version)
+            }
+            // A value that this node has read or is writing may still reach other nodes.
+            Place::Memory => {
+                self.operations.contains_key(&written.op) || self.operations.values().any(carries_write)
+            }
+        }
     }
 
     fn footprint(&self) -> usize {

@@ -1,16 +1,12 @@
 //! The coordinator's side of an operation: the query phase, and then the propagation phase.
 
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, OpId, Value, Version};
-use netsplit_sim::protocol::{Answer, Context, Request, TimerId};
-use netsplit_watch_macro::watched;
+use netsplit_sim::collections::node_set::Nodes;
 
-use super::about::{NOTE_FAST_READ, NOTE_GAVE_UP, NOTE_WROTE_BACK};
-use super::{AtomicRegister, Flaw, Message, Timer};
+use super::{AtomicRegister, Flaw, Message, Note, Timer, WriteBack};
+use crate::parts::Refusal;
 use crate::parts::request_memory::Remembered;
 use crate::parts::store::Cell;
-use crate::texts;
-use netsplit_sim::collections::node_set::Nodes;
+use crate::prelude::*;
 
 #[derive(Clone, Copy)]
 pub(super) struct Operation {
@@ -40,8 +36,8 @@ impl AtomicRegister {
         let (op, key) = (request.op, request.call.key());
         let mut answered = Nodes::default();
         answered.insert(self.me);
-        let deadline = context.set_timer(self.timeout, Timer::Deadline(op));
-        let retransmit_timer = context.set_timer(self.retransmit, Timer::Again(op));
+        let deadline = context.set_timer(self.settings.timeout, Timer::Deadline(op));
+        let retransmit_timer = context.set_timer(self.settings.retransmit, Timer::Again(op));
         let operation = Operation { request, key, phase, answered, answers: 1, deadline, retransmit_timer };
         self.operations.insert(op, operation);
         self.ask(op, context);
@@ -63,29 +59,33 @@ impl AtomicRegister {
     /// Once a majority has replied, starts the next phase or responds to the client.
     fn advance(&mut self, op: OpId, context: &mut Context<'_, Self>) {
         let Some(operation) = self.operations.get(&op).copied() else { return };
-        let answers =
-            if self.flaw == Flaw::CountsAnswers { operation.answers } else { operation.answered.count() };
+        let answers = if self.settings.flaw == Flaw::CountsAnswers {
+            operation.answers
+        } else {
+            operation.answered.count()
+        };
         if answers < self.majority() {
             return;
         }
+        let writes_back = self.settings.write_back == WriteBack::On;
         match (operation.phase, operation.request.call) {
             (Phase::Query { best, .. }, Call::Write { value, .. }) => {
                 let greatest = best.map_or(0, |cell| cell.version.counter);
-                let counter = greatest + u64::from(self.flaw != Flaw::TagsStandStill);
+                let counter = greatest + u64::from(self.settings.flaw != Flaw::TagsStandStill);
                 let version = Version { counter, node: self.me };
                 self.disk.memory.begin(op, version);
                 self.sync(context);
                 self.propagate(op, Cell { value, version, op }, context);
             }
             (Phase::Query { best: Some(best), same: false }, _)
-                if self.write_back && self.flaw != Flaw::NeverWritesBack =>
+                if writes_back && self.settings.flaw != Flaw::NeverWritesBack =>
             {
-                context.note(NOTE_WROTE_BACK);
+                context.note(Note::WroteBack);
                 self.propagate(op, best, context);
             }
             (Phase::Query { best, same }, _) => {
-                if same && self.write_back && self.nodes > 1 {
-                    context.note(NOTE_FAST_READ);
+                if same && writes_back && self.nodes > 1 {
+                    context.note(Note::FastRead);
                 }
                 let found = best.map(|cell| (cell.value, cell.version));
                 self.finish(op, Answer::Read(found), context);
@@ -107,7 +107,7 @@ impl AtomicRegister {
         operation.answered.insert(self.me);
         operation.answers = 1;
         context.cancel_timer(operation.retransmit_timer);
-        operation.retransmit_timer = context.set_timer(self.retransmit, Timer::Again(op));
+        operation.retransmit_timer = context.set_timer(self.settings.retransmit, Timer::Again(op));
         let key = operation.key;
         self.keep(key, cell, context);
         self.ask(op, context);
@@ -131,16 +131,16 @@ impl AtomicRegister {
 
     pub(super) fn deadline(&mut self, op: OpId, context: &mut Context<'_, Self>) {
         let Some(operation) = self.operations.get(&op) else { return };
-        context.note(NOTE_GAVE_UP);
+        context.note(Note::GaveUp);
         let answer = match (operation.phase, operation.request.call) {
             (Phase::Query { .. }, Call::Write { .. }) => {
                 // Remember the refusal, so that a duplicate of the request can't perform the write later.
                 self.disk.memory.refuse(op);
                 self.sync(context);
-                Answer::Refused(texts::NO_MAJORITY_AND_NOTHING_SENT)
+                Answer::Refused(Reason::NoMajorityAndNothingSent)
             }
-            (_, Call::Write { .. }) => Answer::Unknown(texts::NOT_CONFIRMED),
-            _ => Answer::Refused(texts::NO_MAJORITY),
+            (_, Call::Write { .. }) => Answer::Unknown(Reason::NotConfirmed),
+            _ => Answer::Refused(Reason::NoMajority),
         };
         self.finish(op, answer, context);
     }
@@ -152,9 +152,9 @@ impl AtomicRegister {
                 self.resume_write(request, Cell { value, version, op: request.op }, context);
             }
             Remembered::Refused => {
-                context.reply(request, Answer::Refused(texts::NO_MAJORITY_AND_NOTHING_SENT));
+                context.reply(request, Answer::Refused(Reason::NoMajorityAndNothingSent));
             }
-            Remembered::Forgotten => context.reply(request, Answer::Unknown(texts::TOO_OLD)),
+            Remembered::Forgotten => context.reply(request, Answer::Unknown(Refusal::TooOld.reason())),
         }
     }
 

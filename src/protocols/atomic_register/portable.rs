@@ -9,13 +9,12 @@
 
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::durable::Durable;
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::NodeId;
 
-use super::{AtomicRegister, Disk, newer};
+use super::{AtomicRegister, Disk, Settings, newer};
 use crate::parts::request_memory::RequestMemory;
 use crate::parts::store::Cell;
 use crate::portable::{Parcels, Part, Portable};
+use crate::prelude::*;
 
 #[derive(Clone, Debug, Hash)]
 pub enum Parcel {
@@ -29,7 +28,7 @@ impl Portable for AtomicRegister {
 
     /// Once a majority is sealed, the other nodes can't form one. It also overlaps every majority that stored
     /// a write.
-    fn sealed_by(_parameters: &[u64], members: u16) -> u16 {
+    fn sealed_by(_settings: &Settings, members: u16) -> u16 {
         members / 2 + 1
     }
 
@@ -60,7 +59,7 @@ impl Portable for AtomicRegister {
     fn unpack(
         _me: NodeId,
         _members: u16,
-        _parameters: &[u64],
+        _settings: &Settings,
         _generation: u32,
         parcels: &Parcels<Self>,
     ) -> Disk {

@@ -22,7 +22,6 @@ pub(crate) static PROFILE: Profile = Profile {
         expected: |n| 4 * (n - 1),
         source: "Lynch and Shvartsman (FTCS 1997): two phases, each a round trip",
     }],
-    why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
     replication_messages: &["Store"],
     ..Profile::DEFAULT

@@ -1,13 +1,14 @@
 //! The state that the Node state panel shows.
 
-use netsplit_sim::frame::{Column, Fact, Inspection, Shape, TableView};
+use netsplit_sim::frame::{Column, Fact, Shape, TableView};
 
 use super::AtomicRegister;
 use super::phases::Phase;
 use crate::describe::key_name;
+use crate::prelude::*;
 
 impl AtomicRegister {
-    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
+    pub(super) fn inspect(&self, inspection: &mut Inspection) {
         inspection.fields.push(("majority", self.majority().to_string()));
         let versions = self.disk.store.iter().map(|(key, cell)| {
             Fact::new(format!("{},", cell.version.counter), Shape::Node(cell.version.node))

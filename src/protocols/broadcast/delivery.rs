@@ -1,18 +1,15 @@
 //! Sends broadcasts, and decides when a received one is delivered. The effect of a delivery is up to [`Broadcast::apply`].
 
-use netsplit_sim::ids::{NodeId, Version};
 use netsplit_sim::observe::milestone::{Milestone, Order};
-use netsplit_sim::protocol::{Context, Request};
-use netsplit_watch_macro::watched;
 
-use super::about::{NOTE_DELIVERED, NOTE_HELD_BACK};
-use super::{Body, Broadcast, Flaw, SEQUENCER, Update};
+use super::{Body, Broadcast, Flaw, Note, SEQUENCER, Update};
+use crate::prelude::*;
 
 #[watched]
 impl Broadcast {
     /// Starts the broadcast of a client's request.
     pub(super) fn broadcast(&mut self, request: Request, context: &mut Context<'_, Self>) {
-        let (origin, order) = (self.me, self.order);
+        let (origin, order) = (self.me, self.settings.delivery);
         let senders = if order == Order::Causal { 0..self.nodes } else { 0..0 };
         let after = senders.map(|sender| self.disk.delivered(order, NodeId(sender))).collect();
         let version = Version { counter: self.disk.journal.time.lamport + 1, node: origin };
@@ -27,7 +24,7 @@ impl Broadcast {
         let time = self.tick(None, context);
         self.disk.submitted.insert((request.op, origin, order), ());
         self.send(SEQUENCER, &time, Body::Submit(update.clone()), context);
-        if self.flaw == Flaw::DeliversOwnFirst {
+        if self.settings.flaw == Flaw::DeliversOwnFirst {
             self.deliver(update, context);
         }
     }
@@ -35,7 +32,7 @@ impl Broadcast {
     /// Whether this node has already sent the request to the sequencer. If the request arrives again, it is the same sale,
     /// and may still be delivered even though the shop has closed since.
     pub(super) fn is_submitted(&self, request: Request) -> bool {
-        self.disk.submitted.get(&(request.op, self.me, self.order)).is_some()
+        self.disk.submitted.get(&(request.op, self.me, self.settings.delivery)).is_some()
     }
 
     /// Gives a message this node's next sequence number, and sends it to all other nodes.
@@ -60,7 +57,7 @@ impl Broadcast {
             context.gives_up(replaced.request.op);
         }
         if !self.is_ready(&update) {
-            context.note(NOTE_HELD_BACK);
+            context.note(Note::HeldBack);
             return self.disk.hold(update);
         }
         let order = update.order;
@@ -68,7 +65,7 @@ impl Broadcast {
         while let Some(update) = ready {
             self.disk.mark_delivered(&update);
             let is_own = update.origin == self.me && update.sender() != self.me;
-            if !(is_own && self.flaw == Flaw::DeliversOwnFirst) {
+            if !(is_own && self.settings.flaw == Flaw::DeliversOwnFirst) {
                 self.deliver(update, context);
             }
             let mut next = (0..self.nodes).filter_map(|sender| self.disk.next_held(order, NodeId(sender)));
@@ -82,8 +79,8 @@ impl Broadcast {
         let is_next = update.number == delivered(update.sender()) + 1;
         match update.order {
             Order::Immediate => true,
-            Order::Fifo | Order::Total => is_next || self.flaw == Flaw::SkipsGaps,
-            Order::Causal if self.flaw == Flaw::ChecksOnlySender => is_next,
+            Order::Fifo | Order::Total => is_next || self.settings.flaw == Flaw::SkipsGaps,
+            Order::Causal if self.settings.flaw == Flaw::ChecksOnlySender => is_next,
             Order::Causal => {
                 is_next
                     && (0..).zip(&*update.after).all(|(sender, count)| delivered(NodeId(sender)) >= *count)
@@ -93,7 +90,7 @@ impl Broadcast {
 
     fn deliver(&mut self, update: Update, context: &mut Context<'_, Self>) {
         let Update { request, origin, order, .. } = update;
-        context.note(NOTE_DELIVERED);
+        context.note(Note::Delivered);
         context.milestone(Milestone::Delivered { op: request.op, origin, order });
         self.disk.journal.log.push((request.op, request.call));
         self.shop_mut().peers[origin.index()].sales += 1;

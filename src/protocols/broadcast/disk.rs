@@ -3,19 +3,16 @@
 use std::rc::Rc;
 
 use netsplit_sim::durable::Durable;
-use netsplit_sim::durable_parts;
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::LogicalTime;
 use netsplit_sim::observe::milestone::Order;
 
-use super::effects::Apply;
 use super::retransmission::Outbox;
 use super::shop::Shop;
-use super::{Item, Update};
+use super::{Apply, Item, Update};
 use crate::parts::durable_map::DurableMap;
 use crate::parts::state_machine::StateMachine;
 use crate::parts::store::Cell;
+use crate::prelude::*;
 
 #[derive(Clone, Default)]
 pub struct Disk {

@@ -1,30 +1,15 @@
-//! The effect of a delivered write on a node's copy, which the parameter `apply` selects.
+//! The effect of a delivered write on a node's copy, which the setting `apply` selects.
 //!
 //! `max` and `set` commute, so nodes that have delivered the same writes agree in any order. `overwrite` and `append` don't.
 
-use netsplit_sim::frame::{KeyView, ReplicaView};
-use netsplit_sim::ids::{Key, Value, Version};
-use netsplit_sim::protocol::{Answer, Context};
-use netsplit_watch_macro::watched;
+use netsplit_sim::frame::KeyView;
 
-use super::{Broadcast, Update};
+use super::{Apply, Broadcast, Update};
 use crate::parts::store::Cell;
+use crate::prelude::*;
 
 /// An appended text keeps its last nine digits.
 const TEXT_LIMIT: u64 = 1_000_000_000;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Apply {
-    Overwrite,
-    Append,
-    Max,
-    Set,
-    Transfer,
-}
-
-impl Apply {
-    pub(super) const ALL: [Self; 5] = [Self::Overwrite, Self::Append, Self::Max, Self::Set, Self::Transfer];
-}
 
 #[watched]
 impl Broadcast {
@@ -46,9 +31,10 @@ impl Broadcast {
     }
 
     fn merge(&mut self, key: Key, mut new: Cell) {
-        let slot = (self.apply, key, if self.apply == Apply::Set { new.value } else { Value(0) });
+        let slot =
+            (self.settings.apply, key, if self.settings.apply == Apply::Set { new.value } else { Value(0) });
         let old = self.disk.merged.get(&slot);
-        match self.apply {
+        match self.settings.apply {
             Apply::Overwrite | Apply::Transfer => return,
             Apply::Append => {
                 let digits = new.value.0 % TEXT_LIMIT;
@@ -64,13 +50,13 @@ impl Broadcast {
 
     /// The content of a key under `append`, `max` or `set`.
     pub(super) fn cells(&self, key: Key) -> impl Iterator<Item = &Cell> {
-        let slots = (self.apply, key, Value(0))..=(self.apply, key, Value(u64::MAX));
+        let slots = (self.settings.apply, key, Value(0))..=(self.settings.apply, key, Value(u64::MAX));
         self.disk.merged.as_map().range(slots).map(|(_, cell)| cell)
     }
 
     pub(super) fn read(&self, key: Key) -> Answer {
         let mut found = self.cells(key).map(|cell| (cell.value, cell.version));
-        match self.apply {
+        match self.settings.apply {
             Apply::Overwrite => self.disk.data.read(key),
             Apply::Append | Apply::Max => Answer::Read(found.next()),
             Apply::Set => Answer::Values(found.collect()),
@@ -82,11 +68,11 @@ impl Broadcast {
     }
 
     pub(super) fn view_keys(&self, view: &mut ReplicaView) {
-        if self.apply == Apply::Overwrite {
+        if self.settings.apply == Apply::Overwrite {
             return self.disk.data.view(view);
         }
         for (&(apply, key, _), &Cell { value, version, op }) in self.disk.merged.as_map().iter() {
-            if apply == self.apply {
+            if apply == self.settings.apply {
                 view.keys.push(KeyView { key, value, version, op });
             }
         }

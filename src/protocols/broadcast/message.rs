@@ -2,12 +2,11 @@
 
 use std::rc::Rc;
 
-use netsplit_sim::ids::{NodeId, Value, Version};
 use netsplit_sim::observe::caption::{Caption, LogicalTime, Topic};
 use netsplit_sim::observe::milestone::Order;
-use netsplit_sim::protocol::{Label, Request};
 
 use super::SEQUENCER;
+use crate::prelude::*;
 
 #[derive(Clone, Debug, Hash)]
 pub struct Message {
@@ -30,6 +29,27 @@ pub enum Body {
     Closed(u64),
     /// The sender has stored the message with this id.
     Ack(u64),
+}
+
+kinds! {
+    /// A [`Body::Channel`] has the kind of its item.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Kind {
+        /// A write, sent to every other node.
+        Broadcast,
+        /// A node asks the sequencer to number a write and broadcast it.
+        Submit,
+        /// A message to one node, which carries only timestamps.
+        Note,
+        /// Tickets for one other node.
+        Transfer,
+        /// Separates the transfers that were sent before a snapshot from those sent after it.
+        Marker,
+        /// A shop will sell nothing more. It includes the shop’s number of sales.
+        Closed,
+        /// A node has stored a message, so its sender can stop resending it.
+        Ack,
+    }
 }
 
 #[derive(Clone, Copy, Debug, Hash)]
@@ -74,29 +94,35 @@ pub(super) fn tickets(count: u64) -> Caption {
     )
 }
 
-impl Message {
-    pub(super) fn label(&self) -> Label {
+impl protocol::Message for Message {
+    type Kind = Kind;
+
+    fn label(&self) -> Label {
         let bytes = 24 + 8 * self.time.vector.len() as u32;
-        let plain = |kind, bytes, op| Label { kind, bytes, op, version: None };
         let (kind, update) = match &self.body {
-            Body::Broadcast(update) => (0, update),
-            Body::Submit(update) => (1, update),
-            Body::Note => return plain(2, bytes, None),
-            Body::Channel(_, Item::Transfer(_, request)) => return plain(3, bytes + 16, Some(request.op)),
-            Body::Channel(_, Item::Marker(_)) => return plain(4, bytes + 16, None),
-            Body::Closed(_) => return plain(5, bytes + 8, None),
-            Body::Ack(_) => return plain(6, bytes + 8, None),
+            Body::Broadcast(update) => (Kind::Broadcast, update),
+            Body::Submit(update) => (Kind::Submit, update),
+            Body::Note => return Label::new(&Kind::Note, bytes),
+            Body::Channel(_, Item::Transfer(_, request)) => {
+                return Label::new(&Kind::Transfer, bytes + 16).of(request.op);
+            }
+            Body::Channel(_, Item::Marker(_)) => return Label::new(&Kind::Marker, bytes + 16),
+            Body::Closed(_) => return Label::new(&Kind::Closed, bytes + 8),
+            Body::Ack(_) => return Label::new(&Kind::Ack, bytes + 8),
         };
-        Label {
-            kind,
-            bytes: bytes + 48 + 8 * update.after.len() as u32,
-            op: Some(update.request.op),
-            version: Some((update.request.call.key(), update.version)),
+        Label::new(&kind, bytes + 48 + 8 * update.after.len() as u32)
+            .of(update.request.op)
+            .carrying(update.request.call.key(), update.version)
+    }
+
+    fn forge(&mut self, value: Value) {
+        if let Body::Broadcast(update) | Body::Submit(update) = &mut self.body {
+            update.request.call.forge(value);
         }
     }
 
-    pub(super) fn caption(&self) -> Caption {
-        match &self.body {
+    fn caption(&self) -> Option<Caption> {
+        Some(match &self.body {
             Body::Broadcast(update) if update.order == Order::Total => {
                 let caption = update.caption(&format!("#{}", update.number));
                 Caption { short: caption.text.clone(), ..caption }
@@ -113,6 +139,6 @@ impl Message {
             Body::Channel(_, Item::Marker(_)) => Caption::word(Topic::Vote, "marker"),
             Body::Closed(_) => Caption::word(Topic::Vote, "closed"),
             Body::Ack(_) => Caption::word(Topic::Acknowledgement, "ack"),
-        }
+        })
     }
 }

@@ -18,13 +18,13 @@
 //! The algorithm is in this file, which has the logical clocks, and in `delivery.rs`, which has the delivery
 //! orders.
 //!
-//! The parameter `apply` selects the effect of a write (`effects.rs`). With `set`, a node can answer a
+//! The setting `apply` selects the effect of a write (`effects.rs`). With `set`, a node can answer a
 //! standing query (`queries.rs`). With `transfer`, a write isn't broadcast, but moves tickets to one other
 //! node (`snapshots.rs`).
 //!
 //! Deviations from the papers:
 //!
-//! - They assume reliable channels. Here the parameter `retransmit` provides them (`retransmission.rs`). Without it, a lost
+//! - They assume reliable channels. Here the setting `retransmit` provides them (`retransmission.rs`). Without it, a lost
 //!   message stalls ordered delivery forever.
 //! - Only its sender retransmits a message, so a node that missed one stays behind while that sender is unreachable.
 //! - Each order numbers its messages separately, and a message keeps the order with which it was sent. So the setting can
@@ -40,31 +40,26 @@ mod message;
 pub(crate) mod profile;
 mod queries;
 mod retransmission;
+mod settings;
 mod shop;
 mod snapshots;
 mod view;
 
 use std::rc::Rc;
 
-use netsplit_sim::frame::{Inspection, ReplicaView};
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, Value};
-use netsplit_sim::observe::caption::{Caption, Lane, LogicalTime};
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::observe::milestone::{Milestone, Order};
-use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request};
-use netsplit_watch_macro::watched;
+use netsplit_sim::observe::caption::LogicalTime;
+use netsplit_sim::observe::milestone::Milestone;
 
-use crate::texts;
-use effects::Apply;
-use queries::Query;
+use crate::prelude::*;
+use crate::{parts, texts};
 use retransmission::Retransmission;
 use shop::Shop;
 
-pub use contract::{calls, contract};
+pub use about::{Command, Note, Refusal, Timer};
 pub use disk::Disk;
 pub use flaws::Flaw;
-pub use message::{Body, Item, Message, Update};
+pub use message::{Body, Item, Kind, Message, Update};
+pub use settings::{Apply, Query, Settings};
 
 /// The node that numbers the messages under total order.
 const SEQUENCER: NodeId = NodeId(0);
@@ -73,26 +68,11 @@ const SEQUENCER: NodeId = NodeId(0);
 pub struct Broadcast {
     me: NodeId,
     nodes: u16,
-    order: Order,
-    apply: Apply,
-    query: Query,
-    flaw: Flaw,
+    settings: Settings,
     retransmission: Retransmission,
     disk: Disk,
     /// The shop's initial state, which is used until the first change puts a shop on the disk.
     initial_shop: Rc<Shop>,
-}
-
-fn order(parameters: &[u64]) -> Order {
-    Order::ALL[parameters[0] as usize]
-}
-
-fn apply(parameters: &[u64]) -> Apply {
-    Apply::ALL[parameters[1] as usize]
-}
-
-fn query(parameters: &[u64]) -> Query {
-    Query::ALL[parameters[2] as usize]
 }
 
 #[watched]
@@ -100,13 +80,13 @@ impl Broadcast {
     /// Advances both clocks for an event, and returns its timestamps. A receipt first catches up with the message.
     fn tick(&mut self, received: Option<&LogicalTime>, context: &mut Context<'_, Self>) -> Rc<LogicalTime> {
         let mut time = self.time();
-        if let Some(received) = received.filter(|_| self.flaw != Flaw::SkipsMaximum) {
+        if let Some(received) = received.filter(|_| self.settings.flaw != Flaw::SkipsMaximum) {
             time.lamport = time.lamport.max(received.lamport);
             for (own, other) in time.vector.iter_mut().zip(&received.vector) {
                 *own = (*own).max(*other);
             }
         }
-        if received.is_none() || self.flaw != Flaw::SkipsIncrement {
+        if received.is_none() || self.settings.flaw != Flaw::SkipsIncrement {
             time.lamport += 1;
             time.vector[self.me.index()] += 1;
         }
@@ -131,35 +111,62 @@ impl Broadcast {
     }
 
     fn acknowledge(&self, request: Request, context: &mut Context<'_, Self>) {
-        context.reply(request, self.disk.data.answer(request.op).unwrap_or(Answer::Unknown(texts::TOO_OLD)));
+        let too_old = Answer::Unknown(parts::Refusal::TooOld.reason());
+        context.reply(request, self.disk.data.answer(request.op).unwrap_or(too_old));
+    }
+
+    fn on_command(&mut self, command: Command, target: Option<NodeId>, context: &mut Context<'_, Self>) {
+        match command {
+            Command::Snapshot if self.settings.apply != Apply::Transfer => {
+                context.explain(texts::NEEDS_TRANSFERS);
+            }
+            Command::Snapshot => self.record(context),
+            Command::Ask | Command::Close if self.settings.apply != Apply::Set => {
+                context.explain(texts::NEEDS_A_SET);
+            }
+            Command::Ask => {
+                self.shop_mut().is_asked = true;
+                self.tick(None, context);
+            }
+            Command::Close => self.close(context),
+            Command::Event | Command::Send if target == Some(self.me) => {
+                context.explain(texts::SENDS_TO_ITSELF);
+            }
+            // `send` has a target, and `event` has none.
+            Command::Event | Command::Send => {
+                let time = self.tick(None, context);
+                if let Some(target) = target {
+                    self.send(target, &time, Body::Note, context);
+                }
+            }
+        }
     }
 }
 
 #[watched]
 impl Protocol for Broadcast {
+    type Settings = Settings;
     type Message = Message;
-    type Timer = ();
-    type Stable = Disk;
+    type Timer = Timer;
+    type Note = Note;
+    type Command = Command;
+    type Disk = Disk;
 
-    fn about() -> About {
-        about::about()
-    }
+    const NAME: Name = about::NAME;
+    const DRAWING: Drawing<Self> = Drawing { inspect: Self::inspect, lane: Self::lane, ..Drawing::NONE };
 
-    fn boot(me: NodeId, nodes: u16, parameters: &[u64], disk: Disk) -> Self {
+    fn boot(me: NodeId, nodes: u16, settings: &Settings, disk: Disk) -> Self {
         Self {
             me,
             nodes,
-            order: order(parameters),
-            apply: apply(parameters),
-            query: query(parameters),
-            flaw: Flaw::at(parameters, about::FLAW),
-            retransmission: Retransmission::new(parameters),
+            settings: *settings,
+            retransmission: Retransmission::default(),
             disk,
             initial_shop: Rc::new(Shop::new(me.0 == 0, nodes)),
         }
     }
 
-    fn stable(&mut self) -> &mut Disk {
+    fn disk(&mut self) -> &mut Disk {
         &mut self.disk
     }
 
@@ -170,18 +177,18 @@ impl Protocol for Broadcast {
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
         match request.call {
             Call::Read { key } => context.reply(request, self.read(key)),
-            Call::Write { value: Value::TOMBSTONE, .. } if self.apply != Apply::Overwrite => {
-                context.reply(request, Answer::Refused(texts::NO_DELETES));
+            Call::Write { value: Value::TOMBSTONE, .. } if self.settings.apply != Apply::Overwrite => {
+                context.reply(request, Answer::Refused(Refusal::NoDeletes.reason()));
             }
             Call::Write { .. } if self.disk.data.past().contains(request.op) => {
                 self.acknowledge(request, context);
             }
-            Call::Write { .. } if self.apply == Apply::Transfer => self.transfer(request, context),
+            Call::Write { .. } if self.settings.apply == Apply::Transfer => self.transfer(request, context),
             Call::Write { .. } if self.is_closed() && !self.is_submitted(request) => {
-                context.reply(request, Answer::Refused(texts::SHOP_CLOSED));
+                context.reply(request, Answer::Refused(Refusal::ShopClosed.reason()));
             }
             Call::Write { .. } => self.broadcast(request, context),
-            _ => context.reply(request, Answer::Refused(texts::ONLY_BROADCASTS)),
+            _ => context.reply(request, Answer::Refused(Refusal::OnlyReadsAndWrites.reason())),
         }
         self.update_answer(context);
     }
@@ -202,83 +209,31 @@ impl Protocol for Broadcast {
         self.update_answer(context);
     }
 
-    fn on_timer(&mut self, (): (), context: &mut Context<'_, Self>) {
+    fn on_timer(&mut self, Timer::Resend: Timer, context: &mut Context<'_, Self>) {
         self.retransmit(context);
     }
 
-    fn on_configure(&mut self, parameters: &[u64], context: &mut Context<'_, Self>) {
-        (self.order, self.apply, self.query) = (order(parameters), apply(parameters), query(parameters));
-        self.flaw = Flaw::at(parameters, about::FLAW);
-        self.retransmission.configure(parameters);
-        self.schedule_retransmission(context);
-        self.update_answer(context);
-    }
-
-    fn on_command(&mut self, command: u8, target: Option<NodeId>, context: &mut Context<'_, Self>) {
-        match command {
-            about::SNAPSHOT if self.apply != Apply::Transfer => context.explain(texts::NEEDS_TRANSFERS),
-            about::SNAPSHOT => self.record(context),
-            about::ASK | about::CLOSE if self.apply != Apply::Set => context.explain(texts::NEEDS_A_SET),
-            about::ASK => {
-                self.shop_mut().is_asked = true;
-                self.tick(None, context);
+    fn on_order(&mut self, order: Order<'_, Self>, context: &mut Context<'_, Self>) {
+        match order {
+            Order::Configure(settings) => {
+                self.settings = *settings;
+                self.schedule_retransmission(context);
             }
-            about::CLOSE => self.close(context),
-            _ if target == Some(self.me) => context.explain(texts::SENDS_TO_ITSELF),
-            // `send` has a target, and `event` has none.
-            _ => {
-                let time = self.tick(None, context);
-                if let Some(target) = target {
-                    self.send(target, &time, Body::Note, context);
-                }
-            }
+            Order::Command(command, target) => self.on_command(command, target, context),
+            Order::Reshape(..) => return,
         }
         self.update_answer(context);
-    }
-
-    fn forge(message: &mut Message, value: Value) {
-        if let Body::Broadcast(update) | Body::Submit(update) = &mut message.body {
-            update.request.call.forge(value);
-        }
-    }
-
-    fn label(message: &Message) -> Label {
-        message.label()
-    }
-
-    fn caption(message: &Message) -> Option<Caption> {
-        Some(message.caption())
-    }
-
-    fn lane(&self, _key: Key) -> Lane {
-        Lane {
-            caption: self.lane_caption(),
-            logical_time: Some(self.time()),
-            snapshots: self.snapshot_labels(),
-            ..Lane::default()
-        }
-    }
-
-    fn timer_label((): ()) -> u8 {
-        0
     }
 
     fn view(&self, view: &mut ReplicaView) {
-        view.leads = self.order == Order::Total && self.me == SEQUENCER;
-        view.role = if view.leads { "sequencer" } else { "replica" };
-        view.summary = self.summary();
-        view.has_own_values = self.apply == Apply::Transfer;
-        self.view_keys(view);
+        self.show(view);
     }
 
-    fn inspect(&self, inspection: &mut Inspection) {
-        self.fill_inspection(inspection);
-    }
-
-    fn keeps(&self, written: &Written) -> bool {
-        self.disk.data.past().contains(written.op)
-            || self.disk.held().any(|held| held.request.op == written.op)
-            || self.will_resend(written.op)
+    fn keeps(&self, written: &Written, place: Place) -> bool {
+        place == Place::Disk
+            && (self.disk.data.past().contains(written.op)
+                || self.disk.held().any(|held| held.request.op == written.op)
+                || self.will_resend(written.op))
     }
 
     fn footprint(&self) -> usize {

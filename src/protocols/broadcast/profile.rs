@@ -75,9 +75,7 @@ pub(crate) static PROFILE: Profile = Profile {
             source: "Défago, Schiper and Urbán (2004), section 4.1",
         },
     ],
-    why_not_guaranteed: super::contract::why_not_guaranteed,
     purpose: Purpose::Broadcast,
-    has_registers: |parameters| super::apply(parameters) == super::Apply::Overwrite,
     flaws: super::Flaw::ALL,
     replication_messages: &["Broadcast"],
     ..Profile::DEFAULT

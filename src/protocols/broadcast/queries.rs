@@ -5,27 +5,14 @@
 //! isn't, so a yes is final only once every shop has closed and all its sales have been delivered. A "closed" message carries
 //! the shop's number of sales, because it may overtake them.
 
-use netsplit_sim::ids::{Key, Value};
 use netsplit_sim::observe::milestone::Milestone;
-use netsplit_sim::protocol::Context;
-use netsplit_watch_macro::watched;
 
-use super::about::NOTE_ANSWERED;
-use super::effects::Apply;
-use super::{Body, Broadcast, Flaw};
+use super::{Apply, Body, Broadcast, Flaw, Note, Query};
+use crate::prelude::*;
 
 const SEAT: Value = Value(7);
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Query {
-    TwoSold,
-    Unsold,
-    UnsoldAfterClosing,
-}
-
 impl Query {
-    pub(super) const ALL: [Self; 3] = [Self::TwoSold, Self::Unsold, Self::UnsoldAfterClosing];
-
     /// The answer in words.
     pub(super) fn text(self, answer: bool) -> &'static str {
         match (self, answer) {
@@ -54,21 +41,21 @@ impl Broadcast {
 
     /// Answers the query, if the node has been asked and knows enough. Runs after every event.
     pub(super) fn update_answer(&mut self, context: &mut Context<'_, Self>) {
-        if !self.shop().is_asked || self.apply != Apply::Set {
+        if !self.shop().is_asked || self.settings.apply != Apply::Set {
             return;
         }
         let is_unsold = self.disk.merged.get(&(Apply::Set, Key(0), SEAT)).is_none();
-        let answer = match self.query {
+        let answer = match self.settings.query {
             Query::TwoSold if self.cells(Key(0)).nth(1).is_none() => return,
             Query::TwoSold => true,
             Query::UnsoldAfterClosing if is_unsold && !self.has_all_sales() => return,
             Query::Unsold | Query::UnsoldAfterClosing => is_unsold,
         };
-        let query = self.query;
+        let query = self.settings.query;
         if self.shop().answer != Some((query, answer)) {
             self.shop_mut().answer = Some((query, answer));
             context.sync();
-            context.note(NOTE_ANSWERED);
+            context.note(Note::Answered);
             let (answer, is_final) = (query.text(answer), query != Query::Unsold);
             context.milestone(Milestone::Answered { query: query as u8, answer, is_final });
         }
@@ -76,9 +63,10 @@ impl Broadcast {
 
     /// Whether every shop has closed, and all its sales have been delivered here.
     fn has_all_sales(&self) -> bool {
-        let mut shops = self.shop().peers.iter().rev().skip(usize::from(self.flaw == Flaw::OverlooksOneShop));
+        let mut shops =
+            self.shop().peers.iter().rev().skip(usize::from(self.settings.flaw == Flaw::OverlooksOneShop));
         shops.all(|shop| {
-            shop.closed.is_some_and(|sales| shop.sales >= sales || self.flaw == Flaw::AnswersEarly)
+            shop.closed.is_some_and(|sales| shop.sales >= sales || self.settings.flaw == Flaw::AnswersEarly)
         })
     }
 }

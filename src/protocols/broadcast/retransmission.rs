@@ -4,30 +4,24 @@
 //! The unacknowledged messages are on disk, and a receiver syncs before it acknowledges, so a crash of either node only
 //! delays a message. Every kind of message is already safe to receive twice.
 //!
-//! While the parameter `retransmit` is off, no message is acknowledged, so the sender keeps them all. Switching it on then
+//! While the setting `retransmit` is off, no message is acknowledged, so the sender keeps them all. Switching it on then
 //! repairs the earlier losses too.
 
 use std::rc::Rc;
 
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::durable::Durable;
-use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::observe::caption::LogicalTime;
-use netsplit_sim::protocol::Context;
-use netsplit_sim::time::Span;
-use netsplit_watch_macro::watched;
 
-use super::about::{NOTE_RESENT, RESEND, RETRANSMIT};
-use super::{Body, Broadcast, Message};
+use super::{Body, Broadcast, Message, Note, Timer};
 use crate::parts::durable_map::DurableMap;
+use crate::prelude::*;
 
 /// The most messages that one node gets again per interval, so that a long partition doesn't end in a flood.
 const BATCH: usize = 100;
 
 #[derive(Clone, Default)]
 pub(super) struct Retransmission {
-    /// The time between two rounds of resending. It is `None` while retransmission is off.
-    interval: Option<Span>,
     /// While the timer runs, this is the Lamport time at which it was set. The messages up to that time are overdue when
     /// it fires.
     timer_set_at: Option<u64>,
@@ -61,26 +55,6 @@ impl Durable for Outbox {
     }
 }
 
-pub(super) fn is_on(parameters: &[u64]) -> bool {
-    parameters[RETRANSMIT] == 1
-}
-
-impl Retransmission {
-    pub(super) fn new(parameters: &[u64]) -> Self {
-        let mut retransmission = Self::default();
-        retransmission.configure(parameters);
-        retransmission
-    }
-
-    pub(super) fn is_on(&self) -> bool {
-        self.interval.is_some()
-    }
-
-    pub(super) fn configure(&mut self, parameters: &[u64]) {
-        self.interval = is_on(parameters).then(|| Span(parameters[RESEND]));
-    }
-}
-
 #[watched]
 impl Broadcast {
     /// Sends a message, and keeps it until it is acknowledged. An event sends at most one message to each node, so its
@@ -93,7 +67,7 @@ impl Broadcast {
         context: &mut Context<'_, Self>,
     ) {
         self.disk.outbox.to(to).insert(time.lamport, body.clone());
-        let id = self.retransmission.interval.map(|_| time.lamport);
+        let id = self.settings.retransmit.then_some(time.lamport);
         context.send(to, Message { time: Rc::clone(time), body, id });
         self.schedule_retransmission(context);
     }
@@ -101,7 +75,7 @@ impl Broadcast {
     /// Whether a write is in a message that this node is going to resend.
     pub(super) fn will_resend(&self, op: OpId) -> bool {
         let mut messages = self.disk.outbox.0.iter().flat_map(|messages| messages.as_map().values());
-        self.retransmission.is_on()
+        self.settings.retransmit
             && messages.any(|body| matches!(body, Body::Submit(update) if update.request.op == op))
     }
 
@@ -111,12 +85,12 @@ impl Broadcast {
     }
 
     pub(super) fn schedule_retransmission(&mut self, context: &mut Context<'_, Self>) {
-        if let Some(interval) = self.retransmission.interval
+        if self.settings.retransmit
             && self.retransmission.timer_set_at.is_none()
             && self.disk.outbox.len() > 0
         {
             self.retransmission.timer_set_at = Some(self.disk.journal.time.lamport);
-            context.set_timer(interval, ());
+            context.set_timer(self.settings.resend, Timer::Resend);
         }
     }
 
@@ -124,8 +98,7 @@ impl Broadcast {
     /// The messages take turns, because the node may be getting them while its acknowledgements are lost.
     pub(super) fn retransmit(&mut self, context: &mut Context<'_, Self>) {
         let responsive = std::mem::take(&mut self.retransmission.responsive);
-        let (Some(last), Some(_)) = (self.retransmission.timer_set_at.take(), self.retransmission.interval)
-        else {
+        let (Some(last), true) = (self.retransmission.timer_set_at.take(), self.settings.retransmit) else {
             return;
         };
         let mut overdue = Vec::new();
@@ -140,7 +113,7 @@ impl Broadcast {
         }
         self.retransmission.rounds += 1;
         if !overdue.is_empty() {
-            context.note(NOTE_RESENT);
+            context.note(Note::Resent);
             // Resending is an event of its own. With their first timestamps, the messages would violate the clock condition.
             let time = self.tick(None, context);
             for (to, id, body) in overdue {

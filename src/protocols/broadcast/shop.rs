@@ -2,8 +2,7 @@
 
 use std::rc::Rc;
 
-use super::Broadcast;
-use super::queries::Query;
+use super::{Broadcast, Query};
 
 /// The tickets of all nodes together.
 const TICKETS: u64 = 20;

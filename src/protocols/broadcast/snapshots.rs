@@ -8,14 +8,11 @@
 //! The paper assumes FIFO channels. Here the transfers and markers on a channel are numbered, and every delivery order except
 //! `immediate` holds back those that arrive early. Snapshots are numbered too, so they may overlap. No node collects the parts.
 
-use netsplit_sim::ids::{NodeId, Version};
 use netsplit_sim::observe::milestone::{Milestone, Order, SnapshotStep};
-use netsplit_sim::protocol::{Context, Request};
-use netsplit_watch_macro::watched;
 
-use super::about::{NOTE_DELIVERED, NOTE_HELD_BACK, NOTE_RECORDED};
 use super::shop::Recorded;
-use super::{Body, Broadcast, Flaw, Item};
+use super::{Body, Broadcast, Flaw, Item, Note};
+use crate::prelude::*;
 
 #[watched]
 impl Broadcast {
@@ -36,7 +33,7 @@ impl Broadcast {
         self.disk.journal.log.push((request.op, request.call));
         context.sync();
         self.acknowledge(request, context);
-        if self.flaw == Flaw::SendsMarkersLate {
+        if self.settings.flaw == Flaw::SendsMarkersLate {
             self.send_markers(context);
         }
     }
@@ -48,9 +45,9 @@ impl Broadcast {
         let balance = shop.balance;
         shop.snapshots.push(Recorded { balance, channels });
         context.sync();
-        context.note(NOTE_RECORDED);
+        context.note(Note::Recorded);
         self.report(SnapshotStep::Recorded { balance }, context);
-        if self.flaw != Flaw::SendsMarkersLate {
+        if self.settings.flaw != Flaw::SendsMarkersLate {
             self.send_markers(context);
         }
     }
@@ -87,10 +84,12 @@ impl Broadcast {
         if number < next || self.disk.early.get(&(from, number)).is_some() {
             return;
         }
-        let waits = number > next && self.order != Order::Immediate && self.flaw != Flaw::SkipsGaps;
+        let waits = number > next
+            && self.settings.delivery != Order::Immediate
+            && self.settings.flaw != Flaw::SkipsGaps;
         self.disk.early.insert((from, number), waits.then_some(item));
         if waits {
-            return context.note(NOTE_HELD_BACK);
+            return context.note(Note::HeldBack);
         }
         self.deliver_item(from, number, item, context);
         while let Some(held) = self.disk.early.remove(&(from, next)) {
@@ -105,7 +104,7 @@ impl Broadcast {
     fn deliver_item(&mut self, from: NodeId, number: u64, item: Item, context: &mut Context<'_, Self>) {
         match item {
             Item::Transfer(tickets, _) => {
-                let records_channels = self.flaw != Flaw::IgnoresChannels;
+                let records_channels = self.settings.flaw != Flaw::IgnoresChannels;
                 let shop = self.shop_mut();
                 shop.balance += tickets;
                 for snapshot in &mut shop.snapshots {
@@ -114,7 +113,7 @@ impl Broadcast {
                         *in_flight += tickets;
                     }
                 }
-                context.note(NOTE_DELIVERED);
+                context.note(Note::Delivered);
                 self.report(SnapshotStep::Received { from, number }, context);
             }
             Item::Marker(snapshot) => {
@@ -130,6 +129,6 @@ impl Broadcast {
     }
 
     fn report(&self, step: SnapshotStep, context: &mut Context<'_, Self>) {
-        context.milestone(Milestone::Snapshot { step, is_fifo: self.order != Order::Immediate });
+        context.milestone(Milestone::Snapshot { step, is_fifo: self.settings.delivery != Order::Immediate });
     }
 }

@@ -1,19 +1,35 @@
 //! The state that the map, the Node state panel and the diagram's lanes show.
 
-use netsplit_sim::frame::{Column, Counter, EntryView, Fact, Inspection, LOG_SHOWN, LogView, Shape};
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::observe::caption::{Caption, Topic};
+use netsplit_sim::frame::{Column, Counter, EntryView, Fact, LOG_SHOWN, LogView, Shape};
+use netsplit_sim::observe::caption::{Caption, Lane, Topic};
 use netsplit_sim::observe::milestone::Order;
 
-use super::effects::Apply;
 use super::message::tickets;
 use super::shop::Recorded;
-use super::{Broadcast, Item};
+use super::{Apply, Broadcast, Item, SEQUENCER};
 use crate::describe;
+use crate::prelude::*;
 
 impl Broadcast {
-    pub(super) fn lane_caption(&self) -> Option<Caption> {
-        if self.apply == Apply::Transfer {
+    pub(super) fn show(&self, view: &mut ReplicaView) {
+        view.leads = self.settings.delivery == Order::Total && self.me == SEQUENCER;
+        view.role = if view.leads { "sequencer" } else { "replica" };
+        view.summary = self.summary();
+        view.has_own_values = self.settings.apply == Apply::Transfer;
+        self.view_keys(view);
+    }
+
+    pub(super) fn lane(&self, _key: Key) -> Lane {
+        Lane {
+            caption: self.lane_caption(),
+            logical_time: Some(self.time()),
+            snapshots: self.snapshot_labels(),
+            ..Lane::default()
+        }
+    }
+
+    fn lane_caption(&self) -> Option<Caption> {
+        if self.settings.apply == Apply::Transfer {
             let balance = tickets(self.shop().balance);
             let Some(held) = self.disk.early.as_map().values().flatten().next() else { return Some(balance) };
             let held = if matches!(held, Item::Marker(_)) { "marker" } else { "transfer" };
@@ -24,8 +40,8 @@ impl Broadcast {
 
     /// The answer to the standing query, once the node has been asked.
     fn answer(&self) -> Option<Caption> {
-        let shop = Some(self.shop()).filter(|shop| shop.is_asked && self.apply == Apply::Set)?;
-        let Some((query, answer)) = shop.answer.filter(|(query, _)| *query == self.query) else {
+        let shop = Some(self.shop()).filter(|shop| shop.is_asked && self.settings.apply == Apply::Set)?;
+        let Some((query, answer)) = shop.answer.filter(|(query, _)| *query == self.settings.query) else {
             return Some(Caption::new(Topic::Plain, "no answer yet", "waiting"));
         };
         let word = if answer { "yes" } else { "no" };
@@ -33,7 +49,7 @@ impl Broadcast {
     }
 
     /// This node's part of each snapshot, such as `records 8 + 2` for a balance of 8 and 2 tickets in flight.
-    pub(super) fn snapshot_labels(&self) -> Vec<String> {
+    fn snapshot_labels(&self) -> Vec<String> {
         let label = |snapshot: &Recorded| match snapshot.channels.iter().map(|(tickets, _)| tickets).sum() {
             0u64 => format!("records {}", snapshot.balance),
             in_flight => format!("records {} + {in_flight}", snapshot.balance),
@@ -50,7 +66,7 @@ impl Broadcast {
             };
             Fact::new(title, Shape::Counters((0..).zip(counts).filter_map(counter).collect()))
         };
-        if self.apply == Apply::Transfer {
+        if self.settings.apply == Apply::Transfer {
             let meaning = "The tickets that this node has now. All nodes together start with 20.";
             columns.push(Column::new(
                 "Balance",
@@ -72,7 +88,7 @@ impl Broadcast {
             }
             let meaning = "This node’s part of the latest snapshot: its recorded balance, and the tickets that were in flight to it.";
             columns.push(Column::new("Snapshot", meaning, facts));
-        } else if self.apply == Apply::Set {
+        } else if self.settings.apply == Apply::Set {
             let meaning = "The answer to the standing query, once the node has been asked.";
             columns.push(Column::new("Answer", meaning, self.answer().map(|caption| text(caption.text))));
             let meaning = "The shops that this node knows to be closed, each with its number of sales.";
@@ -98,7 +114,7 @@ impl Broadcast {
         self.disk.held().len() + self.disk.early.as_map().values().flatten().count()
     }
 
-    pub(super) fn summary(&self) -> Vec<Column> {
+    fn summary(&self) -> Vec<Column> {
         let fact = match self.held_back() {
             0 => Fact::new("none held back", Shape::None),
             messages => Fact::new("holds back", Shape::HeldBack(messages)),
@@ -107,11 +123,11 @@ impl Broadcast {
         vec![Column::new("Held back", meaning, [fact])]
     }
 
-    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
+    pub(super) fn inspect(&self, inspection: &mut Inspection) {
         let (log, time) = (&self.disk.journal.log, self.time());
         inspection.fields.push(("delivered", log.len().to_string()));
         inspection.fields.push(("held back", self.held_back().to_string()));
-        if self.retransmission.is_on() {
+        if self.settings.retransmit {
             inspection.fields.push(("unacknowledged messages", self.disk.outbox.len().to_string()));
         }
         let held = self.disk.held().map(|update| (update.request.op, update.request.call));
@@ -128,7 +144,7 @@ impl Broadcast {
                 .collect(),
             committed: log.len() as u64,
             applied: log.len() as u64,
-            commit_rule: match self.order {
+            commit_rule: match self.settings.delivery {
                 Order::Immediate => "A node delivers a message as soon as it arrives.",
                 Order::Fifo => {
                     "A node holds a message back until it has delivered the sender’s earlier messages."

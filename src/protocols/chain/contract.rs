@@ -1,52 +1,49 @@
 //! The guarantees of chain replication.
 
-use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
-
-use super::about::{ReadAt, Repair, Settings};
+use super::{ReadAt, Repair, Settings};
+use crate::prelude::*;
 use crate::supervision;
 
-pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
-    let settings = Settings::of(parameters);
-    let is_fixed = settings.repair == Repair::Off;
-    let is_linearizable =
-        settings.confirms_reads() || is_fixed && settings.reads != ReadAt::Any || nodes == 1;
-    let writes =
-        if settings.repair == Repair::Automatic { supervision::needs(nodes, 1) } else { Needs::Any(nodes) };
-    let mut promises = vec![Promise::NoLostWrites, Promise::Converges];
-    if is_linearizable {
-        promises.splice(0..0, [Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads]);
+impl Guarantees for Settings {
+    fn contract(&self, nodes: u16) -> Contract {
+        let is_fixed = self.repair == Repair::Off;
+        let is_linearizable = self.confirms_reads() || is_fixed && self.reads != ReadAt::Any || nodes == 1;
+        let writes =
+            if self.repair == Repair::Automatic { supervision::needs(nodes, 1) } else { Needs::Any(nodes) };
+        let mut promises = vec![Promise::NoLostWrites, Promise::Converges];
+        if is_linearizable {
+            promises.splice(0..0, [Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads]);
+        }
+        Contract {
+            consistency: if is_linearizable { Consistency::Linearizable } else { Consistency::Eventual },
+            durability: if is_fixed {
+                "An acknowledged write is on the disk of every replica."
+            } else {
+                "An acknowledged write is on the disk of every replica that is in the chain, which can shrink to one."
+            },
+            reads: match self.reads {
+                ReadAt::Any if is_fixed && nodes > 1 => Needs::Any(1),
+                _ if is_fixed => Needs::Roles("the tail"),
+                _ => writes,
+            },
+            writes,
+            promises,
+            tolerances: Fault::ALL.map(|fault| tolerance(fault, self)).to_vec(),
+            overwrites: false,
+            by_hand: Vec::new(),
+        }
     }
-    Contract {
-        consistency: if is_linearizable { Consistency::Linearizable } else { Consistency::Eventual },
-        durability: if is_fixed {
-            "An acknowledged write is on the disk of every replica."
-        } else {
-            "An acknowledged write is on the disk of every replica that is in the chain, which can shrink to one."
-        },
-        reads: match settings.reads {
-            ReadAt::Any if is_fixed && nodes > 1 => Needs::Any(1),
-            _ if is_fixed => Needs::Roles("the tail"),
-            _ => writes,
-        },
-        writes,
-        promises,
-        tolerances: Fault::ALL.map(|fault| tolerance(fault, &settings)).to_vec(),
-        overwrites: false,
-        by_hand: Vec::new(),
+
+    fn why_not_guaranteed(&self, _nodes: u16, promise: Promise) -> Option<&'static str> {
+        (promise != Promise::ReadAtomic).then_some(match self.reads {
+            ReadAt::Any => "Every node serves reads, so one can return a write that the nodes after it don’t have yet.",
+            _ => "The tail serves reads without confirming that it is still in the chain, so a removed tail can return stale data.",
+        })
     }
-}
 
-/// See [`crate::profile::Profile::why_not_guaranteed`].
-pub(super) fn why_not_guaranteed(parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
-    (promise != Promise::ReadAtomic).then_some(match Settings::of(parameters).reads {
-        ReadAt::Any => "Every node serves reads, so one can return a write that the nodes after it don’t have yet.",
-        _ => "The tail serves reads without confirming that it is still in the chain, so a removed tail can return stale data.",
-    })
-}
-
-pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
-    vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add, CallKind::Delete]
+    fn calls(&self) -> Vec<CallKind> {
+        vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add, CallKind::Delete]
+    }
 }
 
 fn tolerance(fault: Fault, settings: &Settings) -> Tolerance {

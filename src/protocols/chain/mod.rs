@@ -1,8 +1,7 @@
 //! Chain replication (van Renesse and Schneider, *Chain Replication for Supporting High Throughput and Availability*,
 //! OSDI 2004, section 3).
 //!
-//! The algorithm for a fixed chain is in this file, and `chain/repair.rs` adds the changes of its members. The other files in
-//! `chain/` hold its settings, guarantees and descriptions.
+//! The algorithm for a fixed chain is in this file, and `repair.rs` adds the changes of its members.
 //!
 //! The nodes form a chain. The first, the **head**, puts all writes in order. Each node applies a write, flushes it to disk
 //! and passes it to its successor. The last node, the **tail**, responds to the client. The tail also serves all reads, so
@@ -19,33 +18,28 @@
 //! - Every node executes the operation, instead of receiving its result from the head. Operations are deterministic.
 
 mod about;
+mod captions;
 mod contract;
+mod disk;
 mod flaws;
+mod message;
 mod portable;
 pub(crate) mod profile;
 mod repair;
+mod settings;
 mod view;
 
 use netsplit_sim::collections::ordered::OrderedMap;
-use netsplit_sim::durable::Kept;
-use netsplit_sim::durable_parts;
-use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{NodeId, OpId, Value, Version};
-use netsplit_sim::observe::caption::{Caption, Topic};
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Context, HealthCheck, Label, Level, Protocol, Readiness, Request};
 use netsplit_sim::sharding::Membership;
-use netsplit_watch_macro::watched;
 
-use crate::describe::replicated;
-use crate::parts::log::Log;
-use crate::parts::state_machine::{NO_SETS, StateMachine};
+use crate::parts::state_machine::NO_SETS;
+use crate::prelude::*;
 
-use about::{NOTE_RESENT, ReadAt, Settings};
-pub use contract::{calls, contract};
+pub use about::{Note, Timer};
+pub use disk::Disk;
 pub use flaws::Flaw;
-use repair::State;
+pub use message::{Kind, Message};
+pub use settings::{ReadAt, Repair, Settings};
 
 /// The node in every version. Sequence numbers alone order the writes, whichever node is the head.
 const AUTHOR: NodeId = NodeId(0);
@@ -65,34 +59,6 @@ pub struct Chain {
     /// The requests that wait for a new epoch, or for this node's copy of the data.
     held: Vec<Request>,
     has_timer: bool,
-}
-
-/// The state that survives a crash.
-#[derive(Clone, Default)]
-pub struct Disk {
-    machine: StateMachine,
-    /// The applied writes that the tail hasn't acknowledged, by sequence number.
-    sent: Log<Request>,
-    /// The last epoch in which this node copied its predecessor's data.
-    copied_in: Kept<u64>,
-}
-
-durable_parts!(Disk: machine, sent, copied_in);
-
-#[derive(Clone, Debug, Hash)]
-pub enum Message {
-    /// Consecutive writes, and the sequence number of the first.
-    Update(u64, Vec<Request>),
-    /// The tail has all writes up to this sequence number.
-    Ack(u64),
-    Forward(Request),
-    /// With repair, every message is wrapped in the sender's epoch.
-    InEpoch(u64, Box<Self>),
-    /// A read that is passed from the head to the tail. Every node before the receiver was still in this epoch.
-    Read(Request),
-    /// The receiver's successor has begun this epoch.
-    Resume,
-    State(Box<State>),
 }
 
 #[watched]
@@ -162,7 +128,7 @@ impl Chain {
     fn await_acknowledgement(&mut self, context: &mut Context<'_, Self>) {
         if !self.has_timer && (self.is_copying() || self.has_data() && !self.disk.sent.is_empty()) {
             self.has_timer = true;
-            context.set_timer(self.settings.resend, self.disk.sent.end());
+            context.set_timer(self.settings.resend, Timer::Resend(self.disk.sent.end()));
         }
     }
 
@@ -196,22 +162,23 @@ impl Chain {
 
 #[watched]
 impl Protocol for Chain {
+    type Settings = Settings;
     type Message = Message;
-    /// The sequence number that should have been acknowledged by now.
-    type Timer = u64;
-    type Stable = Disk;
+    type Timer = Timer;
+    type Note = Note;
+    type Command = Never;
+    type Disk = Disk;
 
-    fn about() -> About {
-        about::about()
-    }
+    const NAME: Name = about::NAME;
+    const DRAWING: Drawing<Self> =
+        Drawing { inspect: Self::inspect, leaderless: view::awaits_repair, ..Drawing::NONE };
 
-    fn boot(me: NodeId, nodes: u16, parameters: &[u64], disk: Disk) -> Self {
-        let (membership, settings) = (Membership::first(nodes), Settings::of(parameters));
+    fn boot(me: NodeId, nodes: u16, settings: &Settings, disk: Disk) -> Self {
         Self {
             me,
             nodes,
-            membership,
-            settings,
+            membership: Membership::first(nodes),
+            settings: *settings,
             disk,
             early: OrderedMap::new(),
             held: Vec::new(),
@@ -219,7 +186,7 @@ impl Protocol for Chain {
         }
     }
 
-    fn stable(&mut self) -> &mut Disk {
+    fn disk(&mut self) -> &mut Disk {
         &mut self.disk
     }
 
@@ -257,29 +224,20 @@ impl Protocol for Chain {
         }
     }
 
-    fn on_timer(&mut self, due: u64, context: &mut Context<'_, Self>) {
+    fn on_timer(&mut self, Timer::Resend(due): Timer, context: &mut Context<'_, Self>) {
         self.has_timer = false;
         if self.is_copying() {
             self.greet_predecessor(context);
         } else if self.has_data() && self.disk.sent.start() < due.min(self.disk.sent.end()) {
-            context.note(NOTE_RESENT);
+            context.note(Note::Resent);
             self.pass_on(self.disk.sent.start() + 1, context);
         }
         self.await_acknowledgement(context);
     }
 
-    fn on_configure(&mut self, parameters: &[u64], _context: &mut Context<'_, Self>) {
-        self.settings = Settings::of(parameters);
-    }
-
-    fn forwards(&self, call: Call, _level: Level) -> bool {
-        self.first_for(call) != self.me
-    }
-
-    fn is_forwarded_request(message: &Message) -> bool {
-        match message {
-            Message::InEpoch(_, message) => Self::is_forwarded_request(message),
-            _ => matches!(message, Message::Forward(..)),
+    fn on_order(&mut self, order: Order<'_, Self>, _context: &mut Context<'_, Self>) {
+        if let Order::Configure(settings) = order {
+            self.settings = *settings;
         }
     }
 
@@ -294,77 +252,12 @@ impl Protocol for Chain {
         self.successor().filter(|_| passes_every_node).map_or(Readiness::Serves, Readiness::Forwards)
     }
 
-    fn forge(message: &mut Message, value: Value) {
-        match message {
-            Message::Update(_, writes) => writes.iter_mut().for_each(|request| request.call.forge(value)),
-            Message::Forward(request) => request.call.forge(value),
-            Message::InEpoch(_, message) => Self::forge(message, value),
-            Message::State(state) => state.machine.forge(value),
-            Message::Ack(_) | Message::Read(_) | Message::Resume => {}
-        }
-    }
-
-    fn carries(message: &Message, each: &mut dyn FnMut(OpId)) {
-        match message {
-            Message::Update(_, writes) => writes.iter().for_each(|request| each(request.op)),
-            Message::State(state) => state.unanswered.iter().for_each(|request| each(request.op)),
-            Message::InEpoch(_, message) => Self::carries(message, each),
-            _ => {}
-        }
-    }
-
-    fn label(message: &Message) -> Label {
-        match message {
-            Message::Update(first, writes) => Label {
-                kind: 0,
-                bytes: 16 + 48 * writes.len() as u32,
-                op: writes.first().map(|request| request.op),
-                version: writes
-                    .first()
-                    .map(|one| (one.call.key(), Version { counter: *first, node: AUTHOR })),
-            },
-            Message::Ack(_) => Label { kind: 1, bytes: 16, op: None, version: None },
-            Message::Forward(request) => Label { kind: 2, bytes: 64, op: Some(request.op), version: None },
-            Message::InEpoch(_, message) => Self::label(message),
-            Message::Read(request) => Label { kind: 3, bytes: 64, op: Some(request.op), version: None },
-            Message::Resume => Label { kind: 4, bytes: 16, op: None, version: None },
-            Message::State(state) => {
-                let bytes = 16 + state.machine.wire_bytes() + 48 * state.unanswered.len() as u32;
-                Label { kind: 5, bytes, op: None, version: None }
-            }
-        }
-    }
-
-    fn caption(message: &Message) -> Option<Caption> {
-        Some(match message {
-            Message::Update(_, writes) => replicated("store", writes.iter().map(|request| request.call)),
-            Message::Ack(_) => Caption::word(Topic::Acknowledgement, "ack"),
-            Message::Forward(request) | Message::Read(request) => Caption::request(request.call),
-            Message::InEpoch(_, message) => return Self::caption(message),
-            Message::Resume | Message::State(_) => return None,
-        })
-    }
-
-    fn timer_label(_due: u64) -> u8 {
-        0
-    }
-
     fn view(&self, view: &mut ReplicaView) {
-        self.show_role(view);
-        self.disk.machine.view(view);
+        self.show(view);
     }
 
-    fn inspect(&self, inspection: &mut Inspection) {
-        inspection.fields.push(("writes applied", self.disk.sent.end().to_string()));
-        inspection.fields.push(("not acknowledged by the tail", self.disk.sent.len().to_string()));
-    }
-
-    fn leaderless(nodes: &[Option<&Self>], carries: &dyn Fn(NodeId, NodeId) -> bool) -> Option<Leaderless> {
-        view::awaits_repair(nodes, carries).then_some(Leaderless::Reconfiguring)
-    }
-
-    fn keeps(&self, written: &Written) -> bool {
-        self.disk.machine.past().contains(written.op)
+    fn keeps(&self, written: &Written, place: Place) -> bool {
+        place == Place::Disk && self.disk.machine.past().contains(written.op)
     }
 
     fn footprint(&self) -> usize {

@@ -4,22 +4,18 @@
 //! node is sealed.
 
 use netsplit_sim::durable::Durable;
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Context;
 use netsplit_sim::sharding::Membership;
-use netsplit_sim::time::Span;
 
-use super::about::{Repair, Settings};
-use super::{Chain, Disk};
+use super::{Chain, Disk, Repair, Settings};
 use crate::parts::pieces::Piece;
 use crate::portable::{Parcels, Part, Portable};
+use crate::prelude::*;
 use crate::supervision::{Proposal, Rule, Standing, Supervision};
 
 impl Portable for Chain {
     type Parcel = Piece;
 
-    fn sealed_by(_parameters: &[u64], members: u16) -> u16 {
+    fn sealed_by(_settings: &Settings, members: u16) -> u16 {
         members
     }
 
@@ -38,7 +34,7 @@ impl Portable for Chain {
     fn unpack(
         _me: NodeId,
         _members: u16,
-        _parameters: &[u64],
+        _settings: &Settings,
         _generation: u32,
         parcels: &Parcels<Self>,
     ) -> Disk {
@@ -57,6 +53,10 @@ impl Portable for Chain {
         self.me == self.head()
     }
 
+    fn forwards(&self, call: Call, _level: Level) -> bool {
+        self.first_for(call) != self.me
+    }
+
     fn path(&self, call: Call) -> Option<Vec<NodeId>> {
         let mut path = vec![self.me];
         if matches!(call, Call::Read { .. }) && !self.settings.confirms_reads() {
@@ -67,8 +67,8 @@ impl Portable for Chain {
         Some(path)
     }
 
-    fn supervision(parameters: &[u64]) -> Option<Supervision> {
-        let Settings { repair, suspect_after, .. } = Settings::of(parameters);
+    fn supervision(settings: &Settings) -> Option<Supervision> {
+        let Settings { repair, suspect_after, .. } = *settings;
         (repair != Repair::Off).then_some(Supervision {
             rule: Rule::Chain,
             heartbeat: Span(suspect_after.0 / 4),

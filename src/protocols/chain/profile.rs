@@ -1,11 +1,16 @@
 //! How the lab and the command line present chain replication.
 
+use super::{Kind, Note};
 use crate::profile::recovery::{Mechanism, MessageRole, NoteRole, Recovery};
 use crate::profile::{Coordinator, Counted, Preset, Profile, WriteCost};
+use crate::sharded;
 
 const RECOVERY: Recovery = Recovery {
-    messages: &[("State", MessageRole::Repair(Mechanism::Snapshot))],
-    notes: &[("became the head", NoteRole::BecameHead), ("dropped a replica", NoteRole::DroppedReplica)],
+    messages: &[(Kind::State.name(), MessageRole::Repair(Mechanism::Snapshot))],
+    notes: &[
+        (Note::BecameHead.name(), NoteRole::BecameHead),
+        (sharded::Note::Dropped.name(), NoteRole::DroppedReplica),
+    ],
     ..Recovery::NONE
 };
 
@@ -38,9 +43,8 @@ pub(crate) static PROFILE: Profile = Profile {
     }],
     scaled_timeouts: &[("resend", 8)],
     coordinator: Coordinator::Head,
-    why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
-    replication_messages: &["Update"],
+    replication_messages: &[Kind::Update.name()],
     recovery: RECOVERY,
     ..Profile::DEFAULT
 };

@@ -15,27 +15,13 @@
 //! Unlike in the paper, requests wait while a joining node copies the data.
 
 use netsplit_sim::durable::Durable;
-use netsplit_sim::frame::ReplicaView;
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{Context, Protocol, Request};
-use netsplit_watch_macro::watched;
 
-use super::about::{NOTE_COPIED, NOTE_NEW_HEAD, Repair};
-use super::{Chain, Message};
-use crate::parts::state_machine::StateMachine;
+use super::message::State;
+use super::{Chain, Message, Note, Repair};
+use crate::prelude::*;
 
 /// The most requests that a node holds. Further ones are dropped, and their clients time out.
 const MAX_HELD: usize = 256;
-
-/// A node's data, for its joining successor.
-#[derive(Clone, Debug, Hash)]
-pub struct State {
-    pub(super) machine: StateMachine,
-    /// The sequence number of the last write in it.
-    end: u64,
-    /// The writes in it that no tail has responded to.
-    pub(super) unanswered: Vec<Request>,
-}
 
 #[watched]
 impl Chain {
@@ -93,7 +79,7 @@ impl Chain {
     pub(super) fn begin_epoch(&mut self, context: &mut Context<'_, Self>) {
         self.early.clear();
         if self.membership.leader() == self.me && self.membership.leader_since == self.membership.epoch {
-            context.note(NOTE_NEW_HEAD);
+            context.note(Note::BecameHead);
         }
         if self.has_data() && !self.disk.sent.is_empty() {
             if self.me == self.tail() {
@@ -149,7 +135,7 @@ impl Chain {
         self.disk.sent.reset(state.end);
         self.disk.copied_in.set(self.membership.epoch);
         context.sync();
-        context.note(NOTE_COPIED);
+        context.note(Note::Copied);
         self.respond_to(&state.unanswered, context);
         self.acknowledge(state.end, context);
         self.early.retain(|number, _| *number > state.end);

@@ -1,13 +1,13 @@
 //! The state that the map and the Node state panel show.
 
-use netsplit_sim::frame::{Column, Fact, ReplicaView, Shape};
-use netsplit_sim::ids::NodeId;
+use netsplit_sim::frame::{Column, Fact, Leaderless, Shape};
+use netsplit_sim::protocol::Carries;
 
-use super::Chain;
-use super::about::Repair;
+use super::{Chain, Repair};
+use crate::prelude::*;
 
 impl Chain {
-    pub(super) fn show_role(&self, view: &mut ReplicaView) {
+    pub(super) fn show(&self, view: &mut ReplicaView) {
         view.leads = self.me == self.head();
         view.role = match self.position() {
             None => "out of the chain",
@@ -30,21 +30,28 @@ impl Chain {
         let meaning =
             "In [chain replication], a write passes through the nodes in the order of their positions.";
         view.summary = vec![Column::new("Position", meaning, self.position().map(position))];
+        self.disk.machine.view(view);
+    }
+
+    pub(super) fn inspect(&self, inspection: &mut Inspection) {
+        inspection.fields.push(("writes applied", self.disk.sent.end().to_string()));
+        inspection.fields.push(("not acknowledged by the tail", self.disk.sent.len().to_string()));
     }
 }
 
-/// Whether the controller is going to take a member out, because it is down or isolated. `nodes` has `None` for a node that is
-/// down or paused.
-pub(super) fn awaits_repair(nodes: &[Option<&Chain>], carries: &dyn Fn(NodeId, NodeId) -> bool) -> bool {
+/// Reports that the controller is going to take a member out, because it is down or isolated. `nodes` has `None` for a node that
+/// is down or paused.
+pub(super) fn awaits_repair(nodes: &[Option<&Chain>], carries: Carries<'_>) -> Option<Leaderless> {
     let working = || nodes.iter().flatten();
-    let Some(newest) = working().max_by_key(|node| node.membership.epoch) else { return false };
+    let newest = working().max_by_key(|node| node.membership.epoch)?;
     let is_reachable = |member: &NodeId| {
         nodes[member.index()].is_some()
             && (working().count() == 1
                 || working().any(|other| other.me != *member && carries(*member, other.me)))
     };
     let members = &newest.membership.members;
-    newest.settings.repair == Repair::Automatic
+    let awaits = newest.settings.repair == Repair::Automatic
         && members.iter().any(is_reachable)
-        && !members.iter().all(is_reachable)
+        && !members.iter().all(is_reachable);
+    awaits.then_some(Leaderless::Reconfiguring)
 }

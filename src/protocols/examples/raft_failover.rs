@@ -2,11 +2,12 @@
 //!
 //! `cargo run -p netsplit-protocols --example raft_failover`
 
-use netsplit_protocols::RAFT;
+use netsplit_protocols::{RAFT, raft};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::Settings;
 use netsplit_sim::setup::{LinkQuality, NodeSetup, Position, Setup};
 use netsplit_sim::time::Span;
 
@@ -23,10 +24,8 @@ fn main() {
         links: Vec::new(),
         keys: 1,
     };
-    let parameters = (RAFT.about)().parameters;
-    let defaults: Vec<u64> =
-        parameters.iter().map(|parameter| parameter.range.default_value(NODES)).collect();
-    let mut cluster = (RAFT.build)(&setup, &defaults);
+    let settings = raft::Settings::defaults(NODES);
+    let mut cluster = (RAFT.build)(&setup, &settings.values().into());
 
     let (first, first_term) = leader_after_two_seconds(&mut cluster);
     cluster.act(&Action::Crash(first));

@@ -1,17 +1,28 @@
 //! The words on the arrows and lanes of a space-time diagram.
 
 use netsplit_sim::ids::Endpoint;
-use netsplit_sim::observe::caption::{Caption, Topic};
+use netsplit_sim::observe::caption::{Caption, Lane, Topic};
 
-use super::data::Object;
+use super::Gossip;
+use super::data::{Data, Object, Slot};
 use super::message::{Message, News};
 use crate::parts::crdt::pn_counter::PnCounter;
+use crate::prelude::*;
 
 /// With more entries than this, a counter doesn't fit on an arrow or a lane.
 const MOST_ENTRIES: usize = 3;
 
+impl Gossip {
+    pub(super) fn lane(&self, key: Key) -> Lane {
+        let Some(Object::Counter(counter)) = self.disk.get(Slot { data: Data::Counter, key }) else {
+            return Lane::default();
+        };
+        Lane { caption: entries(counter), ..Lane::default() }
+    }
+}
+
 /// A counter's entries, such as `n1: 5, n2: 4`.
-pub(super) fn entries(counter: &PnCounter) -> Option<Caption> {
+fn entries(counter: &PnCounter) -> Option<Caption> {
     let counts = || {
         counter
             .contributions()

@@ -1,51 +1,49 @@
 //! The guarantees of gossip with given settings.
 
-use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
-
-use super::data::Data;
+use super::{Data, Settings};
 use crate::describe::tolerance as of;
+use crate::prelude::*;
 
-pub fn contract(parameters: &[u64], _nodes: u16) -> Contract {
-    let data = Data::from_parameter(parameters[0]);
-    let rumors = parameters[4] == 1;
-    let mut promises = Vec::new();
-    // With rumours, replicas of a counter can miss each other's additions, and may even agree on a total that
-    // is too low.
-    if !rumors || data != Data::Counter {
-        promises.push(Promise::NoLostWrites);
-    }
-    if !rumors {
-        promises.push(Promise::Converges);
-    }
-    Contract {
-        consistency: if rumors { Consistency::None } else { Consistency::Eventual },
-        durability: "An acknowledged write is on the disk of the replica that accepted it. The others get it by \
+impl Guarantees for Settings {
+    fn contract(&self, _nodes: u16) -> Contract {
+        let (data, rumors) = (self.data, self.spreads_rumors());
+        let mut promises = Vec::new();
+        // With rumours, replicas of a counter can miss each other's additions, and may even agree on a total that
+        // is too low.
+        if !rumors || data != Data::Counter {
+            promises.push(Promise::NoLostWrites);
+        }
+        if !rumors {
+            promises.push(Promise::Converges);
+        }
+        Contract {
+            consistency: if rumors { Consistency::None } else { Consistency::Eventual },
+            durability: "An acknowledged write is on the disk of the replica that accepted it. The others get it by \
                      gossip, later.",
-        reads: Needs::Any(1),
-        writes: Needs::Any(1),
-        promises,
-        tolerances: tolerances(data, rumors),
-        overwrites: data == Data::Lww,
-        by_hand: Vec::new(),
+            reads: Needs::Any(1),
+            writes: Needs::Any(1),
+            promises,
+            tolerances: tolerances(data, rumors),
+            overwrites: data == Data::Lww,
+            by_hand: Vec::new(),
+        }
     }
-}
 
-/// See [`crate::profile::Profile::why_not_guaranteed`].
-pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
-    Some(match promise {
-        Promise::ReadAtomic => return None,
-        Promise::Converges | Promise::NoLostWrites => {
-            "Rumour mongering stops spreading an update after a while, so some replicas may never get it."
-        }
-        _ => {
-            "Each replica responds without contacting the others, so a read can miss a write that hasn’t reached it yet."
-        }
-    })
-}
+    fn why_not_guaranteed(&self, _nodes: u16, promise: Promise) -> Option<&'static str> {
+        Some(match promise {
+            Promise::ReadAtomic => return None,
+            Promise::Converges | Promise::NoLostWrites => {
+                "Rumour mongering stops spreading an update after a while, so some replicas may never get it."
+            }
+            _ => {
+                "Each replica responds without contacting the others, so a read can miss a write that hasn’t reached it yet."
+            }
+        })
+    }
 
-pub fn calls(parameters: &[u64]) -> Vec<CallKind> {
-    Data::from_parameter(parameters[0]).calls()
+    fn calls(&self) -> Vec<CallKind> {
+        self.data.calls()
+    }
 }
 
 fn tolerances(data: Data, rumors: bool) -> Vec<Tolerance> {

@@ -1,12 +1,8 @@
 //! The value of a key, which is one of four CRDTs.
 
-use netsplit_sim::frame::{KeyView, ReplicaView};
-use netsplit_sim::history::{Call, CallKind};
-use netsplit_sim::ids::{Key, OpId, Value, Version};
-use netsplit_sim::protocol::Answer;
-use netsplit_watch_macro::watched;
+use netsplit_sim::frame::KeyView;
 
-use super::Flaw;
+use super::{Flaw, Refusal};
 use crate::parts::crdt::Crdt;
 use crate::parts::crdt::context::Context;
 use crate::parts::crdt::dots::{Dot, Vector};
@@ -15,14 +11,16 @@ use crate::parts::crdt::mv_register::MvRegister;
 use crate::parts::crdt::or_set::OrSet;
 use crate::parts::crdt::pn_counter::PnCounter;
 use crate::parts::store::Cell;
-use crate::texts;
+use crate::prelude::*;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Data {
-    Lww,
-    Mv,
-    Counter,
-    Set,
+choices! {
+    #[derive(PartialOrd, Ord)]
+    pub enum Data {
+        Lww = "lww-register" | "last-write-wins register",
+        Mv = "mv-register" | "multi-value register",
+        Counter = "pn-counter" | "counter (PN-Counter)",
+        Set = "or-set" | "set (OR-Set)",
+    }
 }
 
 /// A key together with a data type. A register and a counter with the same key are stored separately, so
@@ -45,15 +43,6 @@ pub enum Object {
 impl Data {
     pub const ALL: [Self; 4] = [Self::Lww, Self::Mv, Self::Counter, Self::Set];
 
-    pub fn from_parameter(value: u64) -> Self {
-        match value {
-            0 => Self::Lww,
-            1 => Self::Mv,
-            2 => Self::Counter,
-            _ => Self::Set,
-        }
-    }
-
     pub fn calls(self) -> Vec<CallKind> {
         match self {
             Self::Lww | Self::Mv => vec![CallKind::Read, CallKind::Write, CallKind::Delete],
@@ -63,12 +52,13 @@ impl Data {
     }
 
     pub fn refusal(self, call: Call) -> Answer {
-        Answer::Refused(match (call, self) {
-            (Call::Cas { .. }, _) => texts::NO_CAS_WITHOUT_COORDINATION,
-            (_, Self::Lww | Self::Mv) => texts::HOLDS_REGISTERS,
-            (_, Self::Counter) => texts::HOLDS_COUNTERS,
-            (_, Self::Set) => texts::HOLDS_SETS,
-        })
+        let refusal = match (call, self) {
+            (Call::Cas { .. }, _) => Refusal::NoCas,
+            (_, Self::Lww | Self::Mv) => Refusal::HoldsRegisters,
+            (_, Self::Counter) => Refusal::HoldsCounters,
+            (_, Self::Set) => Refusal::HoldsSets,
+        };
+        Answer::Refused(refusal.reason())
     }
 
     pub fn empty(self) -> Object {

@@ -1,19 +1,15 @@
 //! The state that survives a crash: the data, the dots of the updates that it contains, and the latest
 //! responses.
 
-use netsplit_watch_macro::watched;
-
 use netsplit_sim::collections::ordered::OrderedSet;
-use netsplit_sim::durable::{Durable, Kept};
-use netsplit_sim::durable_parts;
-use netsplit_sim::ids::{NodeId, OpId, Version};
-use netsplit_sim::protocol::Answer;
+use netsplit_sim::durable::Durable;
 
 use super::Flaw;
 use super::data::{Object, Slot};
 use crate::parts::answers::Answers;
 use crate::parts::crdt::dots::{Actor, Dot, Vector};
 use crate::parts::durable_map::DurableMap;
+use crate::prelude::*;
 
 #[derive(Clone, Default)]
 pub struct Disk {

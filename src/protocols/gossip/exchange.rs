@@ -2,18 +2,13 @@
 
 use std::cmp::Ordering;
 
-use netsplit_watch_macro::watched;
-
 use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Context;
-use netsplit_sim::time::Span;
 
-use super::about::note;
 use super::data::{Object, Slot};
 use super::message::{Message, News};
-use super::{Flaw, Gossip, Round, Settings, Stage, note_siblings};
+use super::{Flaw, Gossip, Note, Stage, Timer, note_siblings};
 use crate::parts::crdt::dots::{Dot, Vector};
+use crate::prelude::*;
 
 #[watched]
 impl Gossip {
@@ -23,7 +18,7 @@ impl Gossip {
         // The position of this node among those that exist.
         let own = self.me.0 - absent.iter().filter(|node| *node < self.me).count() as u16;
         let others = self.nodes - 1 - absent.count() as u16;
-        let count = others.min(u16::try_from(self.settings.fan_out).unwrap_or(u16::MAX));
+        let count = others.min(self.settings.fan_out);
         // A partial Fisher-Yates shuffle of the other nodes. Only the swapped positions are stored.
         let mut swapped = OrderedMap::new();
         let mut partners = Vec::with_capacity(count.into());
@@ -42,12 +37,12 @@ impl Gossip {
 
     pub(super) fn schedule_round(&mut self, after: Span, context: &mut Context<'_, Self>) {
         if self.nodes > 1 {
-            self.round = Some(context.set_timer(after, Round));
+            self.round = Some(context.set_timer(after, Timer::Round));
         }
     }
 
     pub(super) fn gossip(&mut self, context: &mut Context<'_, Self>) {
-        let Settings { pushes, pulls, rumors, .. } = self.settings;
+        let (pushes, pulls) = (self.settings.pushes(), self.settings.pulls());
         let partners = self.partners(context);
         for &node in &partners {
             match self.stage {
@@ -56,7 +51,7 @@ impl Gossip {
                 Stage::Member | Stage::Joined => {}
             }
         }
-        if rumors {
+        if self.settings.spreads_rumors() {
             let message = if pushes && !self.hot.is_empty() {
                 self.rumors(pulls)
             } else if pulls {
@@ -113,7 +108,7 @@ impl Gossip {
     }
 
     pub(super) fn send_news(&self, to: NodeId, base: Vector, context: &mut Context<'_, Self>) {
-        let ask = self.settings.pushes && self.settings.pulls && !self.disk.covers(&base);
+        let ask = self.settings.pushes() && self.settings.pulls() && !self.disk.covers(&base);
         let known = self.disk.known();
         let mut objects = self.disk.since(&base);
         if self.settings.flaw == Flaw::KeepsLargerTotal {
@@ -136,7 +131,7 @@ impl Gossip {
         }
         if changed {
             self.sync(context);
-            context.note(note::HEARD);
+            context.note(Note::HeardNews);
         }
         if news.ask {
             self.send_news(from, news.known, context);
@@ -144,7 +139,7 @@ impl Gossip {
     }
 
     pub(super) fn rumors(&mut self, ask: bool) -> Message {
-        if !self.settings.rules.feedback {
+        if !self.settings.stop_rules().feedback {
             self.hot.told_blindly();
         }
         let rumors: Vec<(Dot, Slot)> = self.hot.iter().collect();
@@ -164,17 +159,17 @@ impl Gossip {
         let knew: Vec<(Dot, bool)> = rumors.iter().map(|&(dot, _)| (dot, self.disk.knows(dot))).collect();
         for (&(dot, slot), _) in rumors.iter().zip(&knew).filter(|(_, (_, knew))| !knew) {
             self.disk.learn(dot);
-            if self.settings.rumors {
+            if self.settings.spreads_rumors() {
                 self.hot.heat(dot, slot);
             }
         }
         if knew.iter().all(|&(_, knew)| knew) {
-            context.note(note::NOTHING_NEW);
+            context.note(Note::NothingNew);
         } else {
             self.sync(context);
-            context.note(note::HEARD);
+            context.note(Note::HeardNews);
         }
-        if self.settings.rules.feedback {
+        if self.settings.stop_rules().feedback {
             context.send(from, Message::Heard(knew));
         }
     }

@@ -1,33 +1,40 @@
 //! The messages of anti-entropy and rumour mongering.
 
-use netsplit_sim::ids::{Key, OpId, Value, Version};
-use netsplit_sim::protocol::Label;
+use netsplit_sim::observe::caption::Caption;
 
+use super::captions;
 use super::data::{Object, Slot};
 use crate::parts::crdt::dots::{Dot, Vector};
+use crate::prelude::*;
 
-#[derive(Clone, Debug, Hash)]
-pub enum Message {
-    /// Push: the sender's version vector. A receiver that lacks updates replies with `Ask`.
-    Offer(Vector),
-    /// Pull: the sender's version vector. A receiver that has further updates replies with `News`.
-    Ask(Vector),
-    /// Push-pull: the sender's version vector. If the receiver's differs, it replies with `News`, and asks
-    /// for any updates that it lacks.
-    Compare(Vector),
-    News(News),
-    /// The sender's hot rumours, with the objects that they updated.
-    Rumors {
-        /// The dot and the slot of each update.
-        rumors: Vec<(Dot, Slot)>,
-        objects: Vec<(Slot, Object)>,
-        /// Whether the sender wants rumours in return.
-        ask: bool,
-    },
-    /// Pull: asks for the receiver's hot rumours.
-    AskRumors,
-    /// Feedback: for each rumour, whether its recipient already knew it.
-    Heard(Vec<(Dot, bool)>),
+kinds! {
+    #[derive(Clone, Debug, Hash)]
+    pub enum Message {
+        // Push: a receiver that lacks updates replies with `Ask`.
+        /// The sender summarises the updates that it has, so that the peer can request the ones it is missing.
+        Offer(Vector),
+        // Pull: a receiver that has further updates replies with `News`.
+        /// The sender summarises the updates that it has, and requests the rest.
+        Ask(Vector),
+        // Push-pull: if the receiver's vector differs, it replies with `News`, and asks for any updates that it lacks.
+        /// The sender summarises the updates that it has, so that both nodes can exchange the missing ones.
+        Compare(Vector),
+        /// The sender delivers the updates that the peer is missing.
+        News(News),
+        /// The sender spreads updates that may still be new to the peer.
+        Rumors {
+            /// The dot and the slot of each update.
+            rumors: Vec<(Dot, Slot)>,
+            /// The objects that they updated.
+            objects: Vec<(Slot, Object)>,
+            /// Whether the sender wants rumours in return.
+            ask: bool,
+        } = "Rumours",
+        /// The sender requests the peer’s rumours.
+        AskRumors = "Ask rumours",
+        /// The sender says which of the rumours it already knew.
+        Heard(Vec<(Dot, bool)>),
+    }
 }
 
 /// The updates that the receiver lacks.
@@ -43,35 +50,44 @@ pub struct News {
     pub ask: bool,
 }
 
-impl Message {
-    pub fn label(&self) -> Label {
+impl protocol::Message for Message {
+    type Kind = Self;
+
+    fn label(&self) -> Label {
         const HEADER: u32 = 24;
         let vector = |vector: &Vector| vector.len() as u32 * 14;
         let slots =
             |objects: &[(Slot, Object)]| objects.iter().map(|(_, object)| 5 + object.bytes()).sum::<u32>();
-        let (kind, bytes, told): (u8, u32, &[(Slot, Object)]) = match self {
-            Self::Offer(known) => (0, vector(known), &[]),
-            Self::Ask(known) => (1, vector(known), &[]),
-            Self::Compare(known) => (2, vector(known), &[]),
+        let (bytes, told): (u32, &[(Slot, Object)]) = match self {
+            Self::Offer(known) | Self::Ask(known) | Self::Compare(known) => (vector(known), &[]),
             Self::News(News { base, known, objects, .. }) => {
-                (3, vector(base) + vector(known) + slots(objects), objects)
+                (vector(base) + vector(known) + slots(objects), objects)
             }
-            Self::Rumors { rumors, objects, .. } => (4, rumors.len() as u32 * 19 + slots(objects), objects),
-            Self::AskRumors => (5, 0, &[]),
-            Self::Heard(knew) => (6, knew.len() as u32 * 15, &[]),
+            Self::Rumors { rumors, objects, .. } => (rumors.len() as u32 * 19 + slots(objects), objects),
+            Self::AskRumors => (0, &[]),
+            Self::Heard(knew) => (knew.len() as u32 * 15, &[]),
         };
         let newest = newest(told);
         let version = newest.map(|(key, version, _)| (key, version));
-        Label { kind, bytes: HEADER + bytes, op: newest.map(|(_, _, op)| op), version }
+        Label { op: newest.map(|(_, _, op)| op), version, ..Label::new(self, HEADER + bytes) }
     }
 
-    /// Replaces every value, for a Byzantine node.
-    pub fn forge(&mut self, value: Value) {
+    fn forge(&mut self, value: Value) {
         if let Self::News(News { objects, .. }) | Self::Rumors { objects, .. } = self {
             for (_, object) in objects {
                 object.forge(value);
             }
         }
+    }
+
+    fn carries(&self, each: &mut dyn FnMut(OpId)) {
+        if let Self::News(News { objects, .. }) | Self::Rumors { objects, .. } = self {
+            objects.iter().flat_map(|(_, object)| object.cells()).for_each(|cell| each(cell.op));
+        }
+    }
+
+    fn caption(&self) -> Option<Caption> {
+        captions::caption(self)
     }
 }
 

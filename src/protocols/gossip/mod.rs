@@ -48,20 +48,10 @@
 //! - A node that lost its disk returns as a new actor, so that it never reuses a dot.
 
 use netsplit_sim::action::Reshape;
-use netsplit_sim::collections::node_set::Nodes;
-use netsplit_sim::frame::{Inspection, ReplicaView};
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, OpId, Value};
-use netsplit_sim::observe::caption::{Caption, Lane};
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{
-    About, Answer, Context, Joining, Label, MemberChange, NextStep, Protocol, Request, TimerId,
-};
-use netsplit_sim::time::Span;
-use netsplit_watch_macro::watched;
+use netsplit_sim::protocol::Joining;
 
 use crate::parts::crdt::context::Context as Seen;
-use crate::texts;
+use crate::prelude::*;
 
 mod about;
 mod captions;
@@ -75,18 +65,19 @@ pub mod message;
 mod portable;
 pub(crate) mod profile;
 pub mod rumor;
+mod settings;
 mod view;
 
-pub use contract::{calls, contract};
-pub use portable::Parcel;
-
-use about::note;
-use data::{Data, Object, Slot};
+pub use about::{Note, Refusal, Timer};
+pub use data::Data;
+use data::{Object, Slot};
 use disk::Disk;
 pub use flaws::Flaw;
 use membership::Stage;
-use message::Message;
-use rumor::{Rules, Rumors};
+pub use message::Message;
+pub use portable::Parcel;
+use rumor::Rumors;
+pub use settings::{Direction, Mode, Settings, Stop};
 
 #[derive(Clone)]
 pub struct Gossip {
@@ -98,40 +89,6 @@ pub struct Gossip {
     hot: Rumors,
     round: Option<TimerId>,
     stage: Stage,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Settings {
-    data: Data,
-    pushes: bool,
-    pulls: bool,
-    fan_out: usize,
-    interval: Span,
-    rumors: bool,
-    rules: Rules,
-    flaw: Flaw,
-}
-
-#[derive(Clone, Copy, Debug)]
-pub struct Round;
-
-impl Settings {
-    fn from_parameters(parameters: &[u64]) -> Self {
-        Self {
-            data: Data::from_parameter(parameters[0]),
-            pushes: parameters[1] != 1,
-            pulls: parameters[1] != 0,
-            fan_out: parameters[2] as usize,
-            interval: Span(parameters[3]),
-            rumors: parameters[4] == 1,
-            rules: Rules {
-                feedback: parameters[5] < 2,
-                counter: parameters[5].is_multiple_of(2),
-                k: parameters[6],
-            },
-            flaw: Flaw::at(parameters, 7),
-        }
-    }
 }
 
 #[watched]
@@ -167,7 +124,7 @@ impl Gossip {
         if matches!((&object, call), (Object::Set(set), Call::Remove { value, .. }) if !set.contains(value)) {
             // Remember the refusal too. Otherwise a duplicate of the request could find the element later,
             // and remove it.
-            let answer = Answer::Refused(texts::NO_SUCH_ELEMENT);
+            let answer = Answer::Refused(Refusal::NoSuchElement.reason());
             self.disk.remember(op, answer.clone());
             self.sync(context);
             context.reply(request, answer);
@@ -188,7 +145,7 @@ impl Gossip {
         self.disk.put(slot, object);
         let answer = Answer::Written(version);
         self.disk.remember(op, answer.clone());
-        if self.settings.rumors && self.nodes > 1 {
+        if self.settings.spreads_rumors() && self.nodes > 1 {
             self.hot.heat(dot, slot);
         }
         self.sync(context);
@@ -202,14 +159,28 @@ impl Gossip {
             context.reply(request, answer);
         }
     }
+
+    fn configure(&mut self, settings: &Settings, context: &mut Context<'_, Self>) {
+        let before = std::mem::replace(&mut self.settings, *settings);
+        if !self.settings.spreads_rumors() {
+            self.hot.clear();
+        }
+        if before.interval != self.settings.interval
+            && let Some(round) = self.round.take()
+        {
+            context.cancel_timer(round);
+            let first = context.random().span_between(Span(1), self.settings.interval);
+            self.schedule_round(first, context);
+        }
+    }
 }
 
 /// Notes when concurrent values become siblings, and when one value replaces them.
 fn note_siblings(before: usize, object: &Object, context: &mut Context<'_, Gossip>) {
     if matches!(object, Object::Mv(_)) {
         match (before > 1, object.values() > 1) {
-            (false, true) => context.note(note::SIBLINGS),
-            (true, false) => context.note(note::RESOLVED),
+            (false, true) => context.note(Note::SiblingsCreated),
+            (true, false) => context.note(Note::SiblingsResolved),
             _ => {}
         }
     }
@@ -217,22 +188,31 @@ fn note_siblings(before: usize, object: &Object, context: &mut Context<'_, Gossi
 
 #[watched]
 impl Protocol for Gossip {
+    type Settings = Settings;
     type Message = Message;
-    type Timer = Round;
-    type Stable = Disk;
+    type Timer = Timer;
+    type Note = Note;
+    type Command = Never;
+    type Disk = Disk;
 
-    const JOINING: Joining = Joining::Members;
+    const NAME: Name = about::NAME;
+    const ABILITIES: Abilities<Self> =
+        Abilities { joining: Joining::Members, next_step: membership::next_step, ..Abilities::NONE };
+    const DRAWING: Drawing<Self> = Drawing { inspect: Self::inspect, lane: Self::lane, ..Drawing::NONE };
 
-    fn about() -> About {
-        about::about()
+    fn boot(me: NodeId, nodes: u16, settings: &Settings, disk: Disk) -> Self {
+        Self {
+            me,
+            nodes,
+            settings: *settings,
+            disk,
+            hot: Rumors::default(),
+            round: None,
+            stage: Stage::Member,
+        }
     }
 
-    fn boot(me: NodeId, nodes: u16, parameters: &[u64], disk: Disk) -> Self {
-        let settings = Settings::from_parameters(parameters);
-        Self { me, nodes, settings, disk, hot: Rumors::default(), round: None, stage: Stage::Member }
-    }
-
-    fn stable(&mut self) -> &mut Disk {
+    fn disk(&mut self) -> &mut Disk {
         &mut self.disk
     }
 
@@ -267,21 +247,21 @@ impl Protocol for Gossip {
             Message::News(_) | Message::Rumors { .. } if self.stage == Stage::Leaving => {}
             Message::Offer(known) => {
                 if self.disk.covers(&known) {
-                    context.note(note::NOTHING_NEW);
+                    context.note(Note::NothingNew);
                 } else {
                     context.send(from, Message::Ask(self.disk.known()));
                 }
             }
             Message::Ask(known) => {
                 if known.includes(&self.disk.known()) {
-                    context.note(note::NOTHING_NEW);
+                    context.note(Note::NothingNew);
                 } else {
                     self.send_news(from, known, context);
                 }
             }
             Message::Compare(known) => {
                 if self.disk.knows_just(&known) {
-                    context.note(note::NOTHING_NEW);
+                    context.note(Note::NothingNew);
                 } else {
                     self.send_news(from, known, context);
                 }
@@ -310,78 +290,28 @@ impl Protocol for Gossip {
         }
     }
 
-    fn on_timer(&mut self, _round: Round, context: &mut Context<'_, Self>) {
-        for _ in 0..self.hot.end_cycle(self.settings.rules, context.random()) {
-            context.note(note::LOST_INTEREST);
+    fn on_timer(&mut self, Timer::Round: Timer, context: &mut Context<'_, Self>) {
+        for _ in 0..self.hot.end_cycle(self.settings.stop_rules(), context.random()) {
+            context.note(Note::LostInterest);
         }
         self.gossip(context);
         self.schedule_round(self.settings.interval, context);
     }
 
-    fn on_configure(&mut self, parameters: &[u64], context: &mut Context<'_, Self>) {
-        let before = std::mem::replace(&mut self.settings, Settings::from_parameters(parameters));
-        if !self.settings.rumors {
-            self.hot.clear();
+    fn on_order(&mut self, order: Order<'_, Self>, context: &mut Context<'_, Self>) {
+        match order {
+            Order::Configure(settings) => self.configure(settings, context),
+            Order::Reshape(_, Reshape::Join(_)) => self.stage = Stage::Joining,
+            Order::Reshape(..) => self.stage = Stage::Leaving,
         }
-        if before.interval != self.settings.interval
-            && let Some(round) = self.round.take()
-        {
-            context.cancel_timer(round);
-            let first = context.random().span_between(Span(1), self.settings.interval);
-            self.schedule_round(first, context);
-        }
-    }
-
-    fn on_reshape(&mut self, _number: u32, change: &Reshape, _context: &mut Context<'_, Self>) {
-        self.stage = if matches!(change, Reshape::Join(_)) { Stage::Joining } else { Stage::Leaving };
-    }
-
-    fn next_step(replicas: &[Option<&Self>], change: MemberChange, settled: Nodes) -> NextStep {
-        membership::next_step(replicas, change, settled)
-    }
-
-    fn forge(message: &mut Message, value: Value) {
-        message.forge(value);
-    }
-
-    fn carries(message: &Message, each: &mut dyn FnMut(OpId)) {
-        if let Message::News(message::News { objects, .. }) | Message::Rumors { objects, .. } = message {
-            objects.iter().flat_map(|(_, object)| object.cells()).for_each(|cell| each(cell.op));
-        }
-    }
-
-    fn label(message: &Message) -> Label {
-        message.label()
-    }
-
-    fn caption(message: &Message) -> Option<Caption> {
-        captions::caption(message)
-    }
-
-    fn lane(&self, key: Key) -> Lane {
-        let Some(Object::Counter(counter)) = self.disk.get(Slot { data: Data::Counter, key }) else {
-            return Lane::default();
-        };
-        Lane { caption: captions::entries(counter), ..Lane::default() }
-    }
-
-    fn timer_label(_round: Round) -> u8 {
-        0
     }
 
     fn view(&self, view: &mut ReplicaView) {
-        view.role = if self.hot.is_empty() { "replica" } else { "infective" };
-        for (slot, object) in self.disk.objects().filter(|(slot, _)| slot.data == self.settings.data) {
-            object.view(slot.key, view);
-        }
+        self.show(view);
     }
 
-    fn inspect(&self, inspection: &mut Inspection) {
-        view::inspect(&self.disk, &self.hot, self.settings.data, inspection);
-    }
-
-    fn keeps(&self, written: &Written) -> bool {
-        written.names.iter().any(|name| self.disk.knows((*name).into()))
+    fn keeps(&self, written: &Written, place: Place) -> bool {
+        place == Place::Disk && written.names.iter().any(|name| self.disk.knows((*name).into()))
     }
 
     fn footprint(&self) -> usize {

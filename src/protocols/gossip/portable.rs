@@ -12,13 +12,12 @@
 //! group gets no requests for those keys.
 
 use netsplit_sim::collections::ordered::OrderedMap;
-use netsplit_sim::ids::{Key, NodeId};
 
-use super::Flaw;
-use super::Gossip;
 use super::data::{Data, Object, Slot};
 use super::disk::{Disk, Rest};
+use super::{Flaw, Gossip, Settings};
 use crate::portable::{Parcels, Part, Portable};
+use crate::prelude::*;
 
 #[derive(Clone, Debug, Hash)]
 pub enum Parcel {
@@ -31,7 +30,7 @@ pub enum Parcel {
 impl Portable for Gossip {
     type Parcel = Parcel;
 
-    fn sealed_by(_parameters: &[u64], members: u16) -> u16 {
+    fn sealed_by(_settings: &Settings, members: u16) -> u16 {
         members
     }
 
@@ -64,7 +63,7 @@ impl Portable for Gossip {
     fn unpack(
         _me: NodeId,
         _members: u16,
-        _parameters: &[u64],
+        _settings: &Settings,
         _generation: u32,
         parcels: &Parcels<Self>,
     ) -> Disk {

@@ -2,7 +2,7 @@
 
 use crate::profile::alternatives::{Aim, KEEP_BOTH, KEEP_LAST, offer};
 use crate::profile::recovery::{Mechanism, MessageRole, Recovery};
-use crate::profile::{Counted, DATA_TYPES, Offered, Preset, PresetValue, Profile, WriteCost};
+use crate::profile::{Counted, Offered, Preset, PresetValue, Profile, WriteCost};
 
 const GOSSIP: Preset = Preset {
     id: "gossip",
@@ -31,6 +31,7 @@ pub(crate) static PROFILE: Profile = Profile {
         Preset { usual_choices: &[("data", "lww-register")], ..GOSSIP },
         Preset {
             id: "multi-leader",
+            comparison_rank: Some(80),
             is_multi_leader: true,
             phrase: "multi-leader (last write wins)",
             explanation: "Every node accepts writes, and passes them on later. In a conflict, the later timestamp wins.",
@@ -52,7 +53,8 @@ pub(crate) static PROFILE: Profile = Profile {
             ..Preset::DEFAULT
         },
         Preset {
-            id: DATA_TYPES[0],
+            id: "counter",
+            is_data_type: true,
             phrase: "a CRDT counter",
             explanation: "Each replica counts its own additions, and a merge keeps the higher count for each replica.",
             system: "Riak counters",
@@ -61,7 +63,8 @@ pub(crate) static PROFILE: Profile = Profile {
             ..Preset::DEFAULT
         },
         Preset {
-            id: DATA_TYPES[1],
+            id: "set",
+            is_data_type: true,
             phrase: "a CRDT set",
             explanation: "A merge keeps every added element, unless a removal has seen that addition.",
             system: "Riak sets",
@@ -82,7 +85,6 @@ pub(crate) static PROFILE: Profile = Profile {
     }],
     propagation_delay: Some(("interval", 3)),
     merges_states: true,
-    why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
     replication_messages: &["News", "Rumours"],
     alternatives: &[

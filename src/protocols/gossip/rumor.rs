@@ -9,13 +9,12 @@
 //! All contacts in one round (the paper's *cycle*) count as one. If any recipient needed the rumour, the
 //! round was useful (the footnote to the paper's table 3), and the counter is reset to zero.
 
-use netsplit_watch_macro::watched;
-
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::random::Random;
 
 use super::data::Slot;
 use crate::parts::crdt::dots::Dot;
+use crate::prelude::*;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rules {

@@ -1,39 +1,50 @@
-//! The state that the Node state panel shows.
+//! The state that the map and the Node state panel show.
 
-use netsplit_sim::frame::{Column, Counter, Fact, Inspection, Shape, TableView};
+use netsplit_sim::frame::{Column, Counter, Fact, Shape, TableView};
 use netsplit_sim::ids::Endpoint;
 
+use super::Gossip;
 use super::data::{Data, Object, Slot};
 use super::disk::Disk;
-use super::rumor::Rumors;
 use crate::describe::{key_name, timestamp, value_name};
 use crate::parts::crdt::dots::{Actor, Dot, Vector};
 use crate::parts::store::Cell;
+use crate::prelude::*;
 
-pub(super) fn inspect(disk: &Disk, hot: &Rumors, data: Data, inspection: &mut Inspection) {
-    let known = disk.known();
-    add_columns(disk, data, &known, inspection);
-    let changes: u64 = known.iter().map(|dot| dot.counter).sum();
-    inspection.fields.push(("updates seen", changes.to_string()));
-    inspection.fields.push(("updates seen out of order", disk.beyond_a_gap().to_string()));
-    inspection.fields.push(("active rumours", hot.iter().count().to_string()));
-    inspection.tables.push(TableView {
-        title: "Vector",
-        summary: "This replica has seen all of each node’s updates up to this number.",
-        columns: vec!["node", "updates"],
-        rows: known.iter().map(|dot| vec![actor(dot.actor, &known), dot.counter.to_string()]).collect(),
-    });
-    inspection.tables.push(contents(disk, data, &known));
-    if !hot.is_empty() {
-        let rows = hot.iter().zip(hot.wasted());
+impl Gossip {
+    pub(super) fn show(&self, view: &mut ReplicaView) {
+        view.role = if self.hot.is_empty() { "replica" } else { "infective" };
+        for (slot, object) in self.disk.objects().filter(|(slot, _)| slot.data == self.settings.data) {
+            object.view(slot.key, view);
+        }
+    }
+
+    pub(super) fn inspect(&self, inspection: &mut Inspection) {
+        let (disk, hot, data) = (&self.disk, &self.hot, self.settings.data);
+        let known = disk.known();
+        add_columns(disk, data, &known, inspection);
+        let changes: u64 = known.iter().map(|dot| dot.counter).sum();
+        inspection.fields.push(("updates seen", changes.to_string()));
+        inspection.fields.push(("updates seen out of order", disk.beyond_a_gap().to_string()));
+        inspection.fields.push(("active rumours", hot.iter().count().to_string()));
         inspection.tables.push(TableView {
-            title: "Rumours",
-            summary: "The updates that this node is still spreading, and for how many rounds in a row its peers already had them.",
-            columns: vec!["update", "key", "redundant rounds"],
-            rows: rows
-                .map(|((dot, slot), (_, wasted))| vec![name(dot, &known), key_name(slot.key), wasted.to_string()])
-                .collect(),
+            title: "Vector",
+            summary: "This replica has seen all of each node’s updates up to this number.",
+            columns: vec!["node", "updates"],
+            rows: known.iter().map(|dot| vec![actor(dot.actor, &known), dot.counter.to_string()]).collect(),
         });
+        inspection.tables.push(contents(disk, data, &known));
+        if !hot.is_empty() {
+            let rows = hot.iter().zip(hot.wasted());
+            inspection.tables.push(TableView {
+                title: "Rumours",
+                summary: "The updates that this node is still spreading, and for how many rounds in a row its peers already had them.",
+                columns: vec!["update", "key", "redundant rounds"],
+                rows: rows
+                    .map(|((dot, slot), (_, wasted))| vec![name(dot, &known), key_name(slot.key), wasted.to_string()])
+                    .collect(),
+            });
+        }
     }
 }
 

@@ -1,36 +1,37 @@
 //! The guarantees of the lock protocol.
 
-use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
+use super::Settings;
+use crate::prelude::*;
 
-pub fn contract(_parameters: &[u64], _nodes: u16) -> Contract {
-    Contract {
-        consistency: Consistency::Linearizable,
-        durability: "An acknowledged write is only on the storage node’s disk.",
-        reads: Needs::Roles("the storage node"),
-        writes: Needs::Roles("the lock service and the storage node"),
-        promises: vec![
-            Promise::Fencing,
-            Promise::MutualExclusion,
-            Promise::Linearizable,
-            Promise::ReadYourWrites,
-            Promise::MonotonicReads,
-            Promise::NoLostWrites,
-        ],
-        tolerances: Fault::ALL.map(tolerance).to_vec(),
-        overwrites: false,
-        by_hand: Vec::new(),
+impl Guarantees for Settings {
+    fn contract(&self, _nodes: u16) -> Contract {
+        Contract {
+            consistency: Consistency::Linearizable,
+            durability: "An acknowledged write is only on the storage node’s disk.",
+            reads: Needs::Roles("the storage node"),
+            writes: Needs::Roles("the lock service and the storage node"),
+            promises: vec![
+                Promise::Fencing,
+                Promise::MutualExclusion,
+                Promise::Linearizable,
+                Promise::ReadYourWrites,
+                Promise::MonotonicReads,
+                Promise::NoLostWrites,
+            ],
+            tolerances: Fault::ALL.map(tolerance).to_vec(),
+            overwrites: false,
+            by_hand: Vec::new(),
+        }
     }
-}
 
-/// See [`crate::profile::Profile::why_not_guaranteed`].
-pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
-    (promise == Promise::Converges)
-        .then_some("Only the first node stores data, so there are no replicas to converge.")
-}
+    fn why_not_guaranteed(&self, _nodes: u16, promise: Promise) -> Option<&'static str> {
+        (promise == Promise::Converges)
+            .then_some("Only the first node stores data, so there are no replicas to converge.")
+    }
 
-pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
-    vec![CallKind::Read, CallKind::Write, CallKind::Add, CallKind::Delete]
+    fn calls(&self) -> Vec<CallKind> {
+        vec![CallKind::Read, CallKind::Write, CallKind::Add, CallKind::Delete]
+    }
 }
 
 fn tolerance(fault: Fault) -> Tolerance {

@@ -1,82 +1,64 @@
-//! The messages of the lock protocol, and their captions.
+//! The messages of the lock protocol.
 
-use netsplit_sim::ids::{OpId, Value};
-use netsplit_sim::observe::caption::{Caption, Topic};
-use netsplit_sim::protocol::{Answer, Label, Request};
+use netsplit_sim::observe::caption::Caption;
 use netsplit_sim::time::Time;
 
-#[derive(Clone, Debug, Hash)]
-pub enum Message {
-    /// Carries the current time on the worker's monotonic clock.
-    Acquire(Time),
-    /// The lease lasts until this time on the worker's monotonic clock.
-    Grant {
-        token: u64,
-        until: Time,
-    },
-    Release(u64),
-    Write {
-        token: u64,
-        request: Request,
-    },
-    /// Storage's highest token is only for display.
-    Outcome {
-        request: Request,
-        answer: Answer,
-        highest: u64,
-    },
-    Forward(Request),
-    /// Asks for the number that this addition changes.
-    Read {
-        token: u64,
-        request: Request,
-    },
-    /// The response to the read with this token.
-    Value {
-        token: u64,
-        op: OpId,
-        value: Option<Value>,
-    },
+use super::captions;
+use crate::prelude::*;
+
+kinds! {
+    #[derive(Clone, Debug, Hash)]
+    pub enum Message {
+        // It carries the current time on the worker's monotonic clock.
+        /// A worker asks for the lock.
+        Acquire(Time),
+        // The lease lasts until this time on the worker's monotonic clock.
+        /// The lock service grants a lease with a new token.
+        Grant { token: u64, until: Time },
+        /// The worker gives the lock back.
+        Release(u64),
+        /// A worker sends a write and its token to storage.
+        Write { token: u64, request: Request },
+        // Storage's highest token is only for display.
+        /// Storage accepts or rejects the write.
+        Outcome { request: Request, answer: Answer, highest: u64 },
+        /// A node forwards a read to storage.
+        Forward(Request),
+        /// A worker asks storage for the number that it will add to, and sends its token.
+        Read { token: u64, request: Request },
+        // It responds to the read with this token.
+        /// Storage returns the number.
+        Value { token: u64, op: OpId, value: Option<Value> },
+    }
 }
 
-impl Message {
-    pub(super) fn label(&self) -> Label {
-        let (kind, op) = match self {
-            Self::Acquire(_) => (0, None),
-            Self::Grant { .. } => (1, None),
-            Self::Release(_) => (2, None),
-            Self::Write { request, .. } => (3, Some(request.op)),
-            Self::Outcome { request, .. } => (4, Some(request.op)),
-            Self::Forward(request) => (5, Some(request.op)),
-            Self::Read { request, .. } => (6, Some(request.op)),
-            Self::Value { op, .. } => (7, Some(*op)),
-        };
-        Label { kind, bytes: if op.is_some() { 64 } else { 24 }, op, version: None }
+impl protocol::Message for Message {
+    type Kind = Self;
+
+    fn label(&self) -> Label {
+        match self {
+            Self::Acquire(_) | Self::Grant { .. } | Self::Release(_) => Label::new(self, 24),
+            Self::Write { request, .. }
+            | Self::Outcome { request, .. }
+            | Self::Forward(request)
+            | Self::Read { request, .. } => Label::new(self, 64).of(request.op),
+            Self::Value { op, .. } => Label::new(self, 64).of(*op),
+        }
     }
 
-    pub(super) fn caption(&self) -> Caption {
+    fn forge(&mut self, value: Value) {
         match self {
-            Self::Acquire(_) => Caption::word(Topic::Vote, "acquire"),
-            Self::Grant { token, .. } => {
-                Caption::new(Topic::Vote, format!("token {token}"), token.to_string())
-            }
-            Self::Release(_) => Caption::word(Topic::Plain, "release"),
-            Self::Write { token, request } => {
-                let caption = Caption::request(request.call);
-                let (text, short) =
-                    (format!("{} (token {token})", caption.text), format!("{} ({token})", caption.short));
-                Caption { text, short, ..caption }
-            }
-            Self::Outcome { answer: Answer::Refused(_), highest, .. } => {
-                Caption::new(Topic::Refusal, format!("no: seen {highest}"), "no")
-            }
-            Self::Outcome { .. } => Caption::word(Topic::Acknowledgement, "ok"),
-            Self::Forward(request) => Caption::request(request.call),
-            Self::Read { token, .. } => {
-                Caption::new(Topic::Plain, format!("read (token {token})"), format!("read ({token})"))
-            }
-            Self::Value { value: Some(value), .. } => Caption::carrying("value", *value),
-            Self::Value { value: None, .. } => Caption::new(Topic::Plain, "no value", "none"),
+            Self::Write { request, .. } => request.call.forge(value),
+            Self::Value { value: read, .. } => *read = Some(value),
+            _ => {}
         }
+    }
+
+    fn caption(&self) -> Option<Caption> {
+        Some(captions::caption(self))
+    }
+
+    fn is_forwarded_request(&self) -> bool {
+        matches!(self, Self::Forward(..))
     }
 }

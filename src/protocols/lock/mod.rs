@@ -1,7 +1,7 @@
 //! A lock with leases and fencing tokens (Burrows, *The Chubby Lock Service for Loosely-Coupled Distributed Systems*,
 //! OSDI 2006, section 2.4, where a token is called a sequencer).
 //!
-//! The whole algorithm is in this file, and its messages are in `lock/message.rs`.
+//! The whole algorithm is in this file, and its messages are in `message.rs`.
 //!
 //! n1 is the **storage** node, and n2 is the **lock service**. A node that gets a client's write acts as a **worker**: it
 //! acquires the lock, checks its **lease**, prepares the write, sends it to storage and releases the lock. The service grants
@@ -24,35 +24,26 @@
 //! - There is no lock-delay, the paper's fallback for servers that don't check tokens.
 
 mod about;
+mod captions;
 mod contract;
+mod disk;
 mod flaws;
 mod message;
 pub(crate) mod profile;
+mod settings;
 mod view;
 
 use netsplit_sim::collections::node_set::Nodes;
-use netsplit_sim::durable::Kept;
-use netsplit_sim::durable_parts;
-use netsplit_sim::frame::{Inspection, ReplicaView, Stores};
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Endpoint, Key, NodeId, Value, Version};
-use netsplit_sim::observe::caption::{Caption, Lane, Topic};
-use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::observe::milestone::Milestone;
-use netsplit_sim::protocol::{
-    About, Answer, Context, HealthCheck, Label, Protocol, Readiness, Request, TimerId,
-};
 use netsplit_sim::time::Time;
-use netsplit_watch_macro::watched;
 
-use crate::parts::answers::Answers;
-use crate::parts::state_machine::StateMachine;
-use crate::texts;
+use crate::prelude::*;
 
-use about::{NOTE_EXPIRED, NOTE_REJECTED, Settings};
-pub use contract::{calls, contract};
+pub use about::{Note, Refusal, Timer};
+pub use disk::Disk;
 pub use flaws::Flaw;
 pub use message::Message;
+pub use settings::Settings;
 
 const STORAGE: NodeId = NodeId(0);
 
@@ -88,30 +79,6 @@ enum Phase {
     Preparing(u64),
     Writing(u64),
 }
-
-#[derive(Clone, Copy)]
-pub enum Timer {
-    Lease,
-    Work,
-    Retry,
-}
-
-/// The state that survives a crash.
-#[derive(Clone, Default)]
-pub struct Disk {
-    /// On the lock service, this is the last token and the worker that got it.
-    granted: Kept<Option<(u64, NodeId)>>,
-    /// On a worker, this is the highest token that it has been granted. A duplicate of a grant can arrive after a restart.
-    received: Kept<u64>,
-    /// On storage, this is the highest token of a worker's read or write.
-    highest: Kept<u64>,
-    writes: Kept<u64>,
-    machine: StateMachine,
-    /// A rejection is final, even if a duplicate of the write arrives with a newer token.
-    rejected: Answers,
-}
-
-durable_parts!(Disk: granted, received, highest, writes, machine, rejected);
 
 #[watched]
 impl Lock {
@@ -179,9 +146,9 @@ impl Lock {
         context.sync();
         let highest = self.disk.highest.get();
         if token < highest && self.settings.flaw != Flaw::IgnoresTokens {
-            context.note(NOTE_REJECTED);
-            self.disk.rejected.remember(op, Answer::Refused(texts::OLD_TOKEN));
-            return Answer::Refused(texts::OLD_TOKEN);
+            context.note(Note::RejectedToken);
+            self.disk.rejected.remember(op, Answer::Refused(Refusal::OldToken.reason()));
+            return Answer::Refused(Refusal::OldToken.reason());
         }
         let counter = self.disk.writes.get() + 1;
         self.disk.writes.set(counter);
@@ -293,49 +260,28 @@ impl Lock {
             }
         }
     }
-
-    fn worker_caption(&self) -> Option<Caption> {
-        match self.phase {
-            Phase::Idle => None,
-            Phase::Acquiring => Some(Caption::new(Topic::Plain, "waits for lock", "waits")),
-            Phase::Reading(token) | Phase::Preparing(token) | Phase::Writing(token) => Some(Caption::new(
-                Topic::Vote,
-                format!("holds lock, token {token}"),
-                format!("holds {token}"),
-            )),
-        }
-    }
-
-    fn service_caption(&self) -> Option<Caption> {
-        let (token, worker) = self.lease.and(self.disk.granted.get())?;
-        let worker = Endpoint::from(worker);
-        Some(Caption::new(
-            Topic::Vote,
-            format!("lease for {worker} (token {token})"),
-            format!("lease {token}"),
-        ))
-    }
 }
 
 #[watched]
 impl Protocol for Lock {
+    type Settings = Settings;
     type Message = Message;
     type Timer = Timer;
-    type Stable = Disk;
+    type Note = Note;
+    type Command = Never;
+    type Disk = Disk;
 
-    fn about() -> About {
-        about::about()
-    }
+    const NAME: Name = about::NAME;
+    const DRAWING: Drawing<Self> = Drawing { inspect: Self::inspect, lane: Self::lane, ..Drawing::NONE };
 
-    fn boot(me: NodeId, nodes: u16, parameters: &[u64], mut disk: Disk) -> Self {
-        let settings = Settings::of(parameters);
+    fn boot(me: NodeId, nodes: u16, settings: &Settings, mut disk: Disk) -> Self {
         if settings.flaw == Flaw::ReusesTokens {
             disk.granted = Kept::default();
         }
         Self {
             me,
             service: NodeId(u16::from(nodes > 1)),
-            settings,
+            settings: *settings,
             disk,
             lease: None,
             queue: Vec::new(),
@@ -346,7 +292,7 @@ impl Protocol for Lock {
         }
     }
 
-    fn stable(&mut self) -> &mut Disk {
+    fn disk(&mut self) -> &mut Disk {
         &mut self.disk
     }
 
@@ -360,7 +306,7 @@ impl Protocol for Lock {
             Call::Read { key } if self.me == STORAGE => context.reply(request, self.disk.machine.read(key)),
             Call::Read { .. } => context.send(STORAGE, Message::Forward(request)),
             Call::Write { .. } | Call::Add { .. } => self.enqueue(request, context),
-            _ => context.reply(request, Answer::Refused(texts::NOT_UNDER_LOCK)),
+            _ => context.reply(request, Answer::Refused(Refusal::NotUnderLock.reason())),
         }
     }
 
@@ -390,7 +336,7 @@ impl Protocol for Lock {
     fn on_timer(&mut self, timer: Timer, context: &mut Context<'_, Self>) {
         match (timer, self.phase) {
             (Timer::Lease, _) => {
-                context.note(NOTE_EXPIRED);
+                context.note(Note::LeaseExpired);
                 context.milestone(Milestone::LeaseExpired);
                 self.grant_next(context);
             }
@@ -405,12 +351,10 @@ impl Protocol for Lock {
         }
     }
 
-    fn on_configure(&mut self, parameters: &[u64], _context: &mut Context<'_, Self>) {
-        self.settings = Settings::of(parameters);
-    }
-
-    fn is_forwarded_request(message: &Message) -> bool {
-        matches!(message, Message::Forward(..))
+    fn on_order(&mut self, order: Order<'_, Self>, _context: &mut Context<'_, Self>) {
+        if let Order::Configure(settings) = order {
+            self.settings = *settings;
+        }
     }
 
     fn readiness(&self, check: &HealthCheck) -> Readiness {
@@ -422,57 +366,16 @@ impl Protocol for Lock {
         Readiness::with_quorum(needed.iter().all(|node| check.reached.contains(node)), needed)
     }
 
-    fn forge(message: &mut Message, value: Value) {
-        match message {
-            Message::Write { request, .. } => request.call.forge(value),
-            Message::Value { value: read, .. } => *read = Some(value),
-            _ => {}
-        }
-    }
-
-    fn label(message: &Message) -> Label {
-        message.label()
-    }
-
-    fn caption(message: &Message) -> Option<Caption> {
-        Some(message.caption())
-    }
-
-    fn lane(&self, key: Key) -> Lane {
-        // Storage that ignores tokens shows only its value.
-        let stored =
-            self.disk.machine.get(key).filter(|_| self.settings.flaw != Flaw::IgnoresTokens).map(|cell| {
-                let caption = Caption::carrying("", cell.value);
-                Caption { text: format!("{} (token {})", caption.short, self.disk.highest.get()), ..caption }
-            });
-        Lane { caption: stored.or(self.service_caption()).or(self.worker_caption()), ..Lane::default() }
-    }
-
-    fn timer_label(timer: Timer) -> u8 {
-        timer as u8
-    }
-
     fn view(&self, view: &mut ReplicaView) {
-        view.role = match self.me {
-            STORAGE => "storage",
-            me if me == self.service => "lock service",
-            _ => "worker",
-        };
-        view.stores = if self.me == STORAGE { Stores::Data } else { Stores::Nothing };
-        view.summary = self.summary();
-        self.disk.machine.view(view);
-    }
-
-    fn inspect(&self, inspection: &mut Inspection) {
-        inspection.fields.push(("writes waiting for the lock", self.waiting.len().to_string()));
+        self.show(view);
     }
 
     fn keeps_key(&self, _key: Key) -> bool {
         self.me == STORAGE
     }
 
-    fn keeps(&self, written: &Written) -> bool {
-        self.disk.machine.past().contains(written.op)
+    fn keeps(&self, written: &Written, place: Place) -> bool {
+        place == Place::Disk && self.disk.machine.past().contains(written.op)
     }
 
     fn footprint(&self) -> usize {

@@ -1,5 +1,6 @@
 //! How the lab and the command line present the lock protocol.
 
+use super::Timer;
 use crate::profile::{Coordinator, Preset, Profile, Purpose};
 
 pub(crate) static PROFILE: Profile = Profile {
@@ -19,8 +20,7 @@ pub(crate) static PROFILE: Profile = Profile {
     ],
     scaled_timeouts: &[("lease", 8)],
     coordinator: Coordinator::LockHolder,
-    drawn_timers: &["Lease"],
-    why_not_guaranteed: super::contract::why_not_guaranteed,
+    drawn_timers: &[Timer::Lease.name()],
     purpose: Purpose::Lock,
     flaws: super::Flaw::ALL,
     ..Profile::DEFAULT

@@ -1,11 +1,27 @@
 //! The state that the map and the Node state panel show: the tokens, and which worker holds the lock.
 
-use netsplit_sim::frame::{Column, Fact, Shape};
+use netsplit_sim::frame::{Column, Fact, Shape, Stores};
 
 use super::{Lock, Phase, STORAGE};
+use crate::prelude::*;
 
 impl Lock {
-    pub(super) fn summary(&self) -> Vec<Column> {
+    pub(super) fn show(&self, view: &mut ReplicaView) {
+        view.role = match self.me {
+            STORAGE => "storage",
+            me if me == self.service => "lock service",
+            _ => "worker",
+        };
+        view.stores = if self.me == STORAGE { Stores::Data } else { Stores::Nothing };
+        view.summary = self.summary();
+        self.disk.machine.view(view);
+    }
+
+    pub(super) fn inspect(&self, inspection: &mut Inspection) {
+        inspection.fields.push(("writes waiting for the lock", self.waiting.len().to_string()));
+    }
+
+    fn summary(&self) -> Vec<Column> {
         let tokens = "Each [lease] has a higher [fencing token]. Storage rejects a token below the highest that it has seen.";
         let lock = "A worker can believe that it holds the lock even though its lease has expired.";
         vec![

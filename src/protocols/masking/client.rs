@@ -5,13 +5,12 @@
 //! read's `[attempt]`, asks for their copy.
 
 use netsplit_sim::frame::ByzantineLimit;
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{NodeId, OpId, Value, Version};
-use netsplit_sim::protocol::{Answer, Ballot, Token, Weighed};
+use netsplit_sim::protocol::{Ballot, Token, Weighed};
 
-use super::Flaw;
+use super::{Flaw, Refusal, Settings, Values};
+use crate::parts;
 use crate::parts::store::Cell;
-use crate::texts;
+use crate::prelude::*;
 
 /// How many rounds a read tries before it is refused. One or two are usually enough, even with a concurrent
 /// write.
@@ -36,8 +35,8 @@ pub(super) struct Rule {
 }
 
 impl Rule {
-    pub(super) fn new(parameters: &[u64], nodes: u16) -> Self {
-        let signed = parameters.first() == Some(&1);
+    pub(super) fn new(settings: Settings, nodes: u16) -> Self {
+        let signed = settings.values == Values::Signed;
         let limit = ByzantineLimit { factor: if signed { 3 } else { 4 } };
         let max_byzantine = limit.tolerated(nodes);
         let max_forged_votes = if signed { 0 } else { max_byzantine };
@@ -48,7 +47,7 @@ impl Rule {
             max_forged_votes,
             quorum: (nodes + max_byzantine + max_forged_votes) / 2 + 1,
             signed,
-            flaw: Flaw::at(parameters, 1),
+            flaw: settings.flaw,
         }
     }
 
@@ -69,14 +68,14 @@ fn store_round(counter: u64, value: Value) -> Weighed {
     Weighed::AskAgain(Token::from([counter, value.0]))
 }
 
-pub(super) fn weigh(ballot: &Ballot<'_>) -> Option<Weighed> {
-    let mut rule = Rule::new(ballot.parameters, ballot.nodes);
+pub(super) fn weigh(settings: &Settings, ballot: &Ballot<'_>) -> Option<Weighed> {
+    let mut rule = Rule::new(*settings, ballot.nodes);
     if rule.flaw == Flaw::MajorityIsEnough {
         rule.quorum = rule.nodes / 2 + 1;
     }
     let call = ballot.request.call;
     if !matches!(call, Call::Read { .. } | Call::Write { .. }) {
-        return Some(Weighed::Answer(Answer::Refused(texts::ONLY_REGISTERS)));
+        return Some(Weighed::Answer(Answer::Refused(parts::Refusal::OnlyRegisters.reason())));
     }
     // A refusal needs as many votes as a value, because a Byzantine node could refuse falsely.
     let mut refusals = ballot.answers.iter().filter_map(|(_, answer)| match answer {
@@ -131,20 +130,22 @@ fn read(rule: Rule, ballot: &Ballot<'_>) -> Weighed {
         }
         Some(found) => Weighed::Answer(Answer::Read(*found)),
         None if tries < MAX_ATTEMPTS => Weighed::AskAgain(Token::from([tries + 1])),
-        None => Weighed::Answer(Answer::Refused(texts::CONTRADICT)),
+        None => Weighed::Answer(Answer::Refused(Refusal::NodesDisagree.reason())),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use netsplit_sim::ids::{ClientId, Key};
-    use netsplit_sim::protocol::Request;
+    use netsplit_sim::ids::ClientId;
 
     use super::*;
 
+    const PLAIN: Settings = Settings { values: Values::Plain, flaw: Flaw::None };
+    const SIGNED: Settings = Settings { values: Values::Signed, flaw: Flaw::None };
+
     /// A read's decision after these responses. Each value has its own number as its version, 0 is no value,
     /// and `LIE` is a forged value with version 1.
-    fn weighed(signed: u64, nodes: u16, values: &[u64]) -> Option<Weighed> {
+    fn weighed(settings: Settings, nodes: u16, values: &[u64]) -> Option<Weighed> {
         let reported = |&value: &u64| match value {
             0 => None,
             LIE => Some((Value::forged(NodeId(0)), Version { counter: 1, node: NodeId(0) })),
@@ -155,17 +156,17 @@ mod tests {
             op: OpId(7),
             client: ClientId(0),
             call: Call::Read { key: Key(0) },
-            level: netsplit_sim::protocol::Level::Default,
+            level: Level::Default,
         };
-        weigh(&Ballot { request, token: None, answers: &answers, nodes, parameters: &[signed] })
+        weigh(&settings, &Ballot { request, token: None, answers: &answers, nodes })
     }
     const LIE: u64 = 9;
 
     #[test]
     fn quorums_overlap_enough_and_the_honest_nodes_form_one() {
-        for (signed, each) in [(0, 4), (1, 3)] {
+        for (settings, each) in [(PLAIN, 4), (SIGNED, 3)] {
             for nodes in 1..=32 {
-                let rule = Rule::new(&[signed], nodes);
+                let rule = Rule::new(settings, nodes);
                 assert!(
                     nodes > each * rule.max_byzantine && nodes <= each * (rule.max_byzantine + 1),
                     "n > 4f, or n > 3f"
@@ -185,23 +186,27 @@ mod tests {
     fn a_read_trusts_a_value_with_more_votes_than_a_forgery_can_get() {
         let found = |value| Some((Value(value), Version { counter: value, node: NodeId(0) }));
         let answer = |value| Some(Weighed::Answer(Answer::Read(value)));
-        assert_eq!(weighed(0, 5, &[1, 1, 1]), None, "four of five have to answer");
-        assert_eq!(weighed(0, 5, &[1, 1, 1, 1]), answer(found(1)));
-        assert_eq!(weighed(0, 5, &[0, 0, 0, 0]), answer(None));
+        assert_eq!(weighed(PLAIN, 5, &[1, 1, 1]), None, "four of five have to answer");
+        assert_eq!(weighed(PLAIN, 5, &[1, 1, 1, 1]), answer(found(1)));
+        assert_eq!(weighed(PLAIN, 5, &[0, 0, 0, 0]), answer(None));
         // The value isn't on a whole quorum yet, so the read writes it back.
-        assert_eq!(weighed(0, 5, &[LIE, 1, 1, 1]), Some(store_round(1, Value(1))));
+        assert_eq!(weighed(PLAIN, 5, &[LIE, 1, 1, 1]), Some(store_round(1, Value(1))));
         assert_eq!(
-            weighed(0, 5, &[3, 1, 1, 1]),
+            weighed(PLAIN, 5, &[3, 1, 1, 1]),
             Some(store_round(1, Value(1))),
             "one node that knows more may lie"
         );
-        assert_eq!(weighed(1, 4, &[LIE, 0, 1]), Some(store_round(1, Value(1))), "signed by who wrote it");
+        assert_eq!(
+            weighed(SIGNED, 4, &[LIE, 0, 1]),
+            Some(store_round(1, Value(1))),
+            "signed by who wrote it"
+        );
     }
 
     /// The paper’s read would return 1 here. But two nodes report newer values, and at least one of them is
     /// honest.
     #[test]
     fn a_read_retries_while_the_votes_for_newer_values_are_split() {
-        assert_eq!(weighed(0, 5, &[1, 1, 2, 3]), Some(Weighed::AskAgain(Token::from([2]))));
+        assert_eq!(weighed(PLAIN, 5, &[1, 1, 2, 3]), Some(Weighed::AskAgain(Token::from([2]))));
     }
 }

@@ -1,37 +1,37 @@
 //! The guarantees of masking quorums.
 
-use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
-
+use super::Settings;
 use super::client::Rule;
+use crate::prelude::*;
 
-pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
-    let rule = Rule::new(parameters, nodes);
-    Contract {
-        consistency: Consistency::Linearizable,
-        durability: "An acknowledged write is on the disk of every honest node in a quorum.",
-        reads: Needs::Any(rule.quorum),
-        writes: Needs::Any(rule.quorum),
-        promises: vec![
-            Promise::NoLostWrites,
-            Promise::Linearizable,
-            Promise::ReadYourWrites,
-            Promise::MonotonicReads,
-        ],
-        tolerances: Fault::ALL.map(|fault| tolerance(fault, rule)).to_vec(),
-        overwrites: false,
-        by_hand: Vec::new(),
+impl Guarantees for Settings {
+    fn contract(&self, nodes: u16) -> Contract {
+        let rule = Rule::new(*self, nodes);
+        Contract {
+            consistency: Consistency::Linearizable,
+            durability: "An acknowledged write is on the disk of every honest node in a quorum.",
+            reads: Needs::Any(rule.quorum),
+            writes: Needs::Any(rule.quorum),
+            promises: vec![
+                Promise::NoLostWrites,
+                Promise::Linearizable,
+                Promise::ReadYourWrites,
+                Promise::MonotonicReads,
+            ],
+            tolerances: Fault::ALL.map(|fault| tolerance(fault, rule)).to_vec(),
+            overwrites: false,
+            by_hand: Vec::new(),
+        }
     }
-}
 
-/// See [`crate::profile::Profile::why_not_guaranteed`].
-pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
-    (promise == Promise::Converges)
-        .then_some("A write needs only a quorum, and nothing repairs the other nodes in the background.")
-}
+    fn calls(&self) -> Vec<CallKind> {
+        vec![CallKind::Read, CallKind::Write, CallKind::Delete]
+    }
 
-pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
-    vec![CallKind::Read, CallKind::Write, CallKind::Delete]
+    fn why_not_guaranteed(&self, _nodes: u16, promise: Promise) -> Option<&'static str> {
+        (promise == Promise::Converges)
+            .then_some("A write needs only a quorum, and nothing repairs the other nodes in the background.")
+    }
 }
 
 fn tolerance(fault: Fault, rule: Rule) -> Tolerance {

@@ -34,19 +34,17 @@ mod client;
 mod contract;
 mod flaws;
 pub(crate) mod profile;
+mod settings;
 mod view;
 
-use netsplit_sim::frame::{Inspection, ReplicaView};
-use netsplit_sim::ids::{NodeId, Value};
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Ballot, Context, Label, Protocol, Request, Weighed};
-use netsplit_watch_macro::watched;
-
 use crate::parts::store::Store;
+use crate::prelude::*;
+
+pub use about::Refusal;
+pub use flaws::Flaw;
+pub use settings::{Settings, Values};
 
 use client::{Rule, cell_from_token};
-pub use contract::{calls, contract};
-pub use flaws::Flaw;
 
 #[derive(Clone)]
 pub struct Masking {
@@ -54,27 +52,24 @@ pub struct Masking {
     disk: Store,
 }
 
-/// The empty type of messages and timers. Nodes never contact each other, and set no timers.
-#[derive(Clone, Copy, Debug, Hash)]
-pub enum Nothing {}
-
 #[watched]
 impl Protocol for Masking {
-    type Message = Nothing;
-    type Timer = Nothing;
-    type Stable = Store;
+    type Settings = Settings;
+    type Message = Never;
+    type Timer = Never;
+    type Note = Never;
+    type Command = Never;
+    type Disk = Store;
 
-    const ASKS_ALL: bool = true;
+    const NAME: Name = about::NAME;
+    const ABILITIES: Abilities<Self> = Abilities { weigh: Some(client::weigh), ..Abilities::NONE };
+    const DRAWING: Drawing<Self> = Drawing { inspect: Self::inspect, ..Drawing::NONE };
 
-    fn about() -> About {
-        about::about()
+    fn boot(_me: NodeId, nodes: u16, settings: &Settings, disk: Store) -> Self {
+        Self { rule: Rule::new(*settings, nodes), disk }
     }
 
-    fn boot(_me: NodeId, nodes: u16, parameters: &[u64], disk: Store) -> Self {
-        Self { rule: Rule::new(parameters, nodes), disk }
-    }
-
-    fn stable(&mut self) -> &mut Store {
+    fn disk(&mut self) -> &mut Store {
         &mut self.disk
     }
 
@@ -107,32 +102,15 @@ impl Protocol for Masking {
         }
     }
 
-    fn weigh(ballot: &Ballot<'_>) -> Option<Weighed> {
-        client::weigh(ballot)
-    }
+    /// Nodes never contact each other.
+    fn on_message(&mut self, _from: NodeId, _message: Never, _context: &mut Context<'_, Self>) {}
 
-    fn on_message(&mut self, _from: NodeId, message: Nothing, _context: &mut Context<'_, Self>) {
-        match message {}
-    }
+    fn on_timer(&mut self, _timer: Never, _context: &mut Context<'_, Self>) {}
 
-    fn on_timer(&mut self, timer: Nothing, _context: &mut Context<'_, Self>) {
-        match timer {}
-    }
-
-    fn on_configure(&mut self, parameters: &[u64], _context: &mut Context<'_, Self>) {
-        self.rule = Rule::new(parameters, self.rule.nodes);
-    }
-
-    fn forge(message: &mut Nothing, _forged: Value) {
-        match *message {}
-    }
-
-    fn label(message: &Nothing) -> Label {
-        match *message {}
-    }
-
-    fn timer_label(timer: Nothing) -> u8 {
-        match timer {}
+    fn on_order(&mut self, order: Order<'_, Self>, _context: &mut Context<'_, Self>) {
+        if let Order::Configure(settings) = order {
+            self.rule = Rule::new(*settings, self.rule.nodes);
+        }
     }
 
     fn view(&self, view: &mut ReplicaView) {
@@ -141,12 +119,8 @@ impl Protocol for Masking {
         self.disk.view(view);
     }
 
-    fn inspect(&self, inspection: &mut Inspection) {
-        self.fill_inspection(inspection);
-    }
-
-    fn keeps(&self, written: &Written) -> bool {
-        self.disk.get(written.key).is_some_and(|held| held.version >= written.version)
+    fn keeps(&self, written: &Written, place: Place) -> bool {
+        place == Place::Disk && self.disk.get(written.key).is_some_and(|held| held.version >= written.version)
     }
 
     fn footprint(&self) -> usize {

@@ -14,7 +14,6 @@ pub(crate) static PROFILE: Profile = Profile {
         ..Preset::DEFAULT
     }],
     coordinator: Coordinator::Client,
-    why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
     ..Profile::DEFAULT
 };

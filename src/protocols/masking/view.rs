@@ -1,11 +1,12 @@
 //! The state that the Node state panel shows.
 
-use netsplit_sim::frame::{Column, Fact, Inspection, Shape};
+use netsplit_sim::frame::{Column, Fact, Shape};
 
 use super::Masking;
+use crate::prelude::*;
 
 impl Masking {
-    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
+    pub(super) fn inspect(&self, inspection: &mut Inspection) {
         let fields = [
             ("Byzantine nodes tolerated", self.rule.max_byzantine),
             ("responses that a client waits for", self.rule.quorum),

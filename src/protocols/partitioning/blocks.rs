@@ -7,7 +7,7 @@
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, NodeId};
 
-use super::layout::{Block, Layout};
+use super::{Block, Layout};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct KeyRange {

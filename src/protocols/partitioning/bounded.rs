@@ -16,17 +16,23 @@
 //! bounded.
 
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::protocol::{Parameter, Range};
+use netsplit_sim::protocol::Settings as _;
+use netsplit_sim::sharding::Picture;
 
-use super::layout::{Layout, Wanted};
-use super::{About, Partitioner, hash, placement, ring};
+use super::layout::own_settings;
+use super::{About, Layout, Partitioner, Wanted, hash, placement, ring};
 
 pub const SCHEME: Partitioner =
-    Partitioner { about, place, reshape: hash::reshape, automatic: super::no_rules, picture: ring::picture };
+    Partitioner { about, place, reshape: hash::reshape, automatic: super::no_rules, picture };
 
-/// The index of c among the scheme's own parameters. The number of virtual nodes comes first, as in the plain
-/// ring.
-const LOAD: usize = 1;
+netsplit_sim::settings! {
+    pub struct Settings {
+        /// How many positions each node has on the ring. More virtual nodes spread the keys more evenly.
+        virtual_nodes: u64 = ring::virtual_nodes(),
+        /// The most keys that a node can have, as a percentage of the mean. At 125, a node can have 25% more than the mean.
+        load: u64 = count("Load limit", 100..=1_000, 125),
+    }
+}
 
 fn about() -> About {
     About {
@@ -34,16 +40,7 @@ fn about() -> About {
         title: "Consistent hashing with bounded loads",
         summary: "Keys and nodes are hashed onto a ring. A full node passes keys on clockwise, so no node gets many more than the average.",
         paper: "Mirrokni, Thorup and Zadimoghaddam, Consistent Hashing with Bounded Loads, SODA 2018",
-        parameters: vec![
-            ring::virtual_nodes(),
-            Parameter {
-                id: "load",
-                title: "Load limit",
-                symbol: None,
-                summary: "The most keys that a node can have, as a percentage of the mean. At 125, a node can have 25% more than the mean.",
-                range: Range::Count { least: 100, most: 1_000, default: 125 },
-            },
-        ],
+        parameters: Settings::parameters(),
         ordered: false,
     }
 }
@@ -52,13 +49,14 @@ fn about() -> About {
 pub fn room(layout: &Layout) -> u64 {
     let tags = layout.tag(Key(layout.keys.saturating_sub(1))) + 1;
     // A capacity below the mean would leave some keys without a node.
-    let load = u128::from(layout.own(LOAD).max(100));
+    let load = u128::from(own_settings::<Settings>(layout).load.max(100));
     let room = (load * u128::from(tags)).div_ceil(100 * layout.nodes.len().max(1) as u128);
     u64::try_from(room).unwrap_or(u64::MAX)
 }
 
 fn place(layout: &Layout) -> Vec<Wanted> {
-    let (points, room) = (ring::points_of(layout), room(layout));
+    let Settings { virtual_nodes, .. } = own_settings(layout);
+    let (points, room) = (ring::points_of(layout, virtual_nodes), room(layout));
     let mut held = vec![0; layout.nodes.len()];
     placement::shards_by_hash(layout, &mut |hash| {
         let mut preference = ring::clockwise(&points, hash);
@@ -68,4 +66,9 @@ fn place(layout: &Layout) -> Vec<Wanted> {
         held[place(&preference[0])] += 1;
         preference
     })
+}
+
+fn picture(layout: &Layout) -> Picture {
+    let Settings { virtual_nodes, .. } = own_settings(layout);
+    Picture { places: placement::places(layout), points: ring::points_of(layout, virtual_nodes).into() }
 }

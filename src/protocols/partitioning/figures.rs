@@ -5,9 +5,9 @@
 //! many rings or many sets of keys.
 
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::Settings as _;
 
-use super::layout::Layout;
-use super::{ALL, hash, jump, measure, modulo, ring};
+use super::{ALL, Layout, Partitioned, ShardSettings, bounded, hash, jump, measure, modulo, ring};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Figure {
@@ -38,21 +38,15 @@ pub fn all() -> Vec<Figure> {
 fn layout(scheme: &str, keys: u32, nodes: &[u16]) -> Layout {
     let place = ALL.iter().position(|entry| (entry.about)().id == scheme).unwrap_or(0);
     let count = nodes.len() as u16;
-    let defaults = |parameters: Vec<netsplit_sim::protocol::Parameter>| -> Vec<u64> {
-        parameters.iter().map(|parameter| parameter.range.default_value(count)).collect()
-    };
-    let mut common = defaults(super::layout::parameters());
-    // The first parameter is the number of replicas.
-    common[0] = 1;
+    let own = (ALL[place].about)().parameters;
     Layout {
         keys,
         nodes: nodes.iter().copied().map(NodeId).collect(),
         regions: vec![0; nodes.iter().max().map_or(0, |&last| usize::from(last) + 1)],
         rooms: Vec::new(),
         scheme: place as u16,
-        protocol: 0,
-        common,
-        own: defaults((ALL[place].about)().parameters),
+        settings: ShardSettings { replicas: 1, ..ShardSettings::defaults(count) },
+        own: own.iter().map(|parameter| parameter.range.default_value(count)).collect(),
         blocks: Vec::new(),
         pins: Vec::new(),
     }
@@ -93,9 +87,8 @@ fn balance() -> Vec<Figure> {
     });
     for load in [110, 125, 200] {
         let mut layout = layout("bounded", 10_000, &first(10));
-        layout.own[1] = load;
         // With one virtual node each, the arcs are so unequal that the fullest node always reaches the bound.
-        layout.own[0] = 1;
+        layout.own = bounded::Settings { virtual_nodes: 1, load }.values();
         let most = measure::keys(&layout.nodes, &layout.place()).into_iter().max().unwrap_or(0);
         figures.push(Figure {
             what: format!("bounded: most keys on a node, 10 nodes, 10,000 keys, c = {}", load as f64 / 100.0),

@@ -9,7 +9,7 @@
 use netsplit_sim::action::Reshape;
 use netsplit_sim::ids::NodeId;
 
-use super::layout::Layout;
+use super::Layout;
 
 /// The seed for hash tags.
 const KEYS: u64 = 0;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use netsplit_sim::ids::NodeId;
 
-use super::layout::Wanted;
+use super::Wanted;
 
 /// For each node, the total weight of the keys whose first replica it is. A key without a weight counts as 0.
 pub fn load(nodes: &[NodeId], wanted: &[Wanted], weights: &[f64]) -> Vec<f64> {

@@ -10,7 +10,7 @@ pub mod directory;
 pub mod figures;
 pub mod hash;
 pub mod jump;
-pub mod layout;
+mod layout;
 pub mod measure;
 pub mod modulo;
 pub mod none;
@@ -24,14 +24,15 @@ use netsplit_sim::action::Reshape;
 use netsplit_sim::protocol::Parameter;
 use netsplit_sim::sharding::Picture;
 
-pub use layout::{Block, Layout, Wanted};
+pub use layout::{Partitioned, Wanted};
+pub use netsplit_sim::layout::{Block, Layout, ShardSettings};
 
 #[derive(Clone, Copy)]
 pub struct Partitioner {
     pub about: fn() -> About,
     /// Computes the desired shards, in display order. Every key is in exactly one shard, and no shard is
     /// empty. Each shard has up to [`Layout::copies`] distinct owners, except in the directory, where it has
-    /// as many as its block lists. Pins are applied afterwards, by [`Layout::place`].
+    /// as many as its block lists. Pins are applied afterwards, by [`Partitioned::place`].
     pub place: fn(&Layout) -> Vec<Wanted>,
     /// Changes split points. On an error, it returns the reason and leaves the layout unchanged. It is also
     /// called just before a node joins, leaves or is removed, and must not refuse those changes.
@@ -51,7 +52,7 @@ pub struct About {
     pub summary: &'static str,
     /// The paper or book section that it follows.
     pub paper: &'static str,
-    /// Its own parameters, besides those that all schemes have ([`layout::parameters`]).
+    /// Its own parameters, besides those that all schemes have ([`ShardSettings`]).
     pub parameters: Vec<Parameter>,
     /// Whether the scheme keeps keys in order, and so has ranges that can be split.
     pub ordered: bool,
@@ -82,6 +83,8 @@ pub fn find(id: &str) -> Option<&'static Partitioner> {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_sim::protocol::Settings as _;
+
     use super::*;
 
     #[test]
@@ -93,7 +96,7 @@ mod tests {
             assert!(find(about.id).is_some_and(|other| (other.about)() == about));
             assert!([about.title, about.paper].iter().all(|text| !text.is_empty()), "{}", about.id);
             assert!(about.summary.ends_with('.'), "{}", about.id);
-            let all = layout::parameters();
+            let all = ShardSettings::parameters();
             for parameter in all.iter().chain(&about.parameters) {
                 assert!(parameter.summary.ends_with('.'), "{} of {}", parameter.id, about.id);
                 for nodes in 1..=9 {

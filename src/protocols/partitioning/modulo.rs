@@ -12,8 +12,7 @@
 
 use netsplit_sim::sharding::Picture;
 
-use super::layout::{Layout, Wanted};
-use super::{About, Partitioner, hash, placement};
+use super::{About, Layout, Partitioner, Wanted, hash, placement};
 
 pub const SCHEME: Partitioner =
     Partitioner { about, place, reshape: hash::reshape, automatic: super::no_rules, picture };

@@ -10,8 +10,7 @@ use netsplit_sim::action::Reshape;
 use netsplit_sim::ids::Key;
 use netsplit_sim::sharding::Picture;
 
-use super::layout::{Layout, Wanted};
-use super::{About, Partitioner, placement};
+use super::{About, Layout, Partitioner, Wanted, placement};
 
 pub const SCHEME: Partitioner = Partitioner { about, place, reshape, automatic: super::no_rules, picture };
 

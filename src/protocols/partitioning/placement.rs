@@ -12,9 +12,9 @@
 use std::collections::BTreeMap;
 
 use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::layout::Placement;
 
-use super::hash;
-use super::layout::{Layout, Placement, Wanted};
+use super::{Layout, Wanted, hash};
 
 /// Adds owners in the order of preference, up to `count`.
 pub fn fill(layout: &Layout, mut owners: Vec<NodeId>, preference: &[NodeId], count: usize) -> Vec<NodeId> {
@@ -37,7 +37,7 @@ pub fn fill(layout: &Layout, mut owners: Vec<NodeId>, preference: &[NodeId], cou
         }
         return owners;
     }
-    if layout.placement() == Placement::Spread {
+    if layout.settings.placement == Placement::Spread {
         take(&mut owners, &|owners, node| neighbours(owners, node) == 0);
     }
     take(&mut owners, &|_, _| true);

@@ -16,21 +16,28 @@
 //! A key's order of preference lists the nodes clockwise from the key. As in Dynamo, it skips further points
 //! of a node that is already in the list.
 
-use std::rc::Rc;
-
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{Parameter, Range};
+use netsplit_sim::protocol::Settings as _;
+use netsplit_sim::protocol::settings::{Setting, count};
 use netsplit_sim::sharding::Picture;
 
-use super::layout::{Layout, Wanted};
-use super::{About, Partitioner, hash, placement};
+use super::layout::own_settings;
+use super::{About, Layout, Partitioner, Wanted, hash, placement};
 
 pub const SCHEME: Partitioner =
     Partitioner { about, place, reshape: hash::reshape, automatic: super::no_rules, picture };
 
-/// The index of the number of virtual nodes among the scheme's own parameters.
-const VIRTUAL_NODES: usize = 0;
+netsplit_sim::settings! {
+    pub struct Settings {
+        /// How many positions each node has on the ring. More virtual nodes spread the keys more evenly.
+        virtual_nodes: u64 = virtual_nodes(),
+    }
+}
+
+pub(super) fn virtual_nodes() -> Setting<u64> {
+    count("Virtual nodes", 1..=256, 8)
+}
 
 fn about() -> About {
     About {
@@ -39,18 +46,8 @@ fn about() -> About {
         summary: "Keys and nodes are hashed onto a ring, and each key belongs to the next node clockwise. A new node takes \
             a few keys from the others, and no other key moves.",
         paper: "Karger et al., Consistent Hashing and Random Trees, STOC 1997, section 4",
-        parameters: vec![virtual_nodes()],
+        parameters: Settings::parameters(),
         ordered: false,
-    }
-}
-
-pub(super) fn virtual_nodes() -> Parameter {
-    Parameter {
-        id: "virtual_nodes",
-        title: "Virtual nodes",
-        symbol: None,
-        summary: "How many positions each node has on the ring. More virtual nodes spread the keys more evenly.",
-        range: Range::Count { least: 1, most: 256, default: 8 },
     }
 }
 
@@ -66,8 +63,8 @@ pub fn points(nodes: &[NodeId], virtual_nodes: u64, salt: u64) -> Vec<(u64, Node
     points
 }
 
-pub(super) fn points_of(layout: &Layout) -> Vec<(u64, NodeId)> {
-    points(&layout.nodes, layout.own(VIRTUAL_NODES).max(1), 0)
+pub(super) fn points_of(layout: &Layout, virtual_nodes: u64) -> Vec<(u64, NodeId)> {
+    points(&layout.nodes, virtual_nodes.max(1), 0)
 }
 
 /// The node of the next point clockwise from a position, or `None` if there are no points.
@@ -107,10 +104,12 @@ pub fn clockwise(points: &[(u64, NodeId)], place: u64) -> Vec<NodeId> {
 }
 
 fn place(layout: &Layout) -> Vec<Wanted> {
-    let points = points_of(layout);
+    let Settings { virtual_nodes } = own_settings(layout);
+    let points = points_of(layout, virtual_nodes);
     placement::shards_by_hash(layout, &mut |hash| clockwise(&points, hash))
 }
 
-pub(super) fn picture(layout: &Layout) -> Picture {
-    Picture { places: placement::places(layout), points: Rc::from(points_of(layout)) }
+fn picture(layout: &Layout) -> Picture {
+    let Settings { virtual_nodes } = own_settings(layout);
+    Picture { places: placement::places(layout), points: points_of(layout, virtual_nodes).into() }
 }

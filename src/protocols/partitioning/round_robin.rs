@@ -11,8 +11,7 @@
 use netsplit_sim::action::Reshape;
 use netsplit_sim::sharding::Picture;
 
-use super::layout::{Layout, Wanted};
-use super::{About, Partitioner, modulo, placement};
+use super::{About, Layout, Partitioner, Wanted, modulo, placement};
 
 pub const SCHEME: Partitioner = Partitioner { about, place, reshape, automatic: super::no_rules, picture };
 

@@ -6,8 +6,8 @@ use netsplit_sim::ids::{OpId, Version};
 use netsplit_sim::protocol::Answer;
 use netsplit_watch_macro::watched;
 
+use super::Refusal;
 use crate::parts::durable_map::DurableMap;
-use crate::texts;
 
 /// How many responses are kept for retries.
 pub const REMEMBERED: usize = 512;
@@ -25,7 +25,7 @@ impl Answers {
     /// too old to tell, the response is `Unknown`.
     pub fn of(&self, op: OpId) -> Option<Answer> {
         let forgotten = self.forgotten.get(&()).is_some_and(|&last| op <= last);
-        let too_old = || Answer::Unknown(texts::TOO_OLD);
+        let too_old = || Answer::Unknown(Refusal::TooOld.reason());
         self.given.get(&op).cloned().or_else(|| forgotten.then(too_old))
     }
 
@@ -84,7 +84,7 @@ impl Answers {
 /// Ranks the responses to one operation. A response with a version ranks above those without.
 fn order(answer: &Answer) -> (Option<Version>, bool, &'static str) {
     let reason = match answer {
-        Answer::Refused(reason) | Answer::Unknown(reason) => reason,
+        Answer::Refused(reason) | Answer::Unknown(reason) => reason.text(),
         _ => "",
     };
     (answer.version(), matches!(answer, Answer::NotSwapped), reason)
@@ -153,7 +153,7 @@ mod tests {
     #[test]
     fn a_merge_prefers_the_response_that_took_effect() {
         let (mut refused, mut done) = (Answers::default(), Answers::default());
-        refused.remember(OpId(1), Answer::Refused("not here"));
+        refused.remember(OpId(1), Answer::Refused(Refusal::NoSets.reason()));
         done.remember(OpId(1), written(7));
         assert_eq!(merged(&refused, &done).of(OpId(1)), Some(written(7)));
         assert_eq!(merged(&done, &refused).of(OpId(1)), Some(written(7)));

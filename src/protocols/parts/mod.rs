@@ -8,8 +8,15 @@ pub mod durable_map;
 pub mod log;
 pub mod merkle;
 pub mod pieces;
-pub mod regions;
 pub mod request_memory;
 pub mod state_machine;
 pub mod store;
 pub mod version_vector;
+
+netsplit_sim::refusals! {
+    pub enum Refusal {
+        TooOld = "the request is too old to tell whether it was already executed",
+        NoSets = "this store doesn’t support sets",
+        OnlyRegisters = "a register supports only reads and writes",
+    }
+}

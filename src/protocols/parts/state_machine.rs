@@ -13,10 +13,10 @@ use netsplit_sim::ids::{Key, OpId, Value, Version};
 use netsplit_sim::protocol::Answer;
 use netsplit_watch_macro::watched;
 
+use super::Refusal;
 use crate::parts::answers::Answers;
 use crate::parts::applied_writes::AppliedWrites;
 use crate::parts::store::{Cell, Store};
-use crate::texts;
 
 #[derive(Clone, Debug, Default, Hash)]
 pub struct StateMachine {
@@ -128,7 +128,7 @@ impl StateMachine {
 }
 
 /// The response of a store without sets to an insertion or a removal.
-pub const NO_SETS: Answer = Answer::Refused(texts::NO_SETS_HERE);
+pub const NO_SETS: Answer = Answer::Refused(Refusal::NoSets.reason());
 
 durable_parts!(StateMachine: store, answers, past);
 

@@ -1,11 +1,10 @@
 //! The acceptor's two rules (section 2.2, phases 1b and 2b). Each returns the response.
 
 use netsplit_sim::observe::milestone::Milestone;
-use netsplit_sim::protocol::Context;
-use netsplit_watch_macro::watched;
 
 use super::{Body, Flaw, Instance, Message, Paxos};
 use crate::parts::store::Cell;
+use crate::prelude::*;
 
 #[watched]
 impl Paxos {

@@ -1,43 +1,42 @@
 //! The guarantees of Paxos.
 
-use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
-
 use super::Settings;
+use crate::prelude::*;
 
-pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
-    let proposers = Settings::of(parameters, nodes).proposers;
-    // A request needs a proposer and a majority of the acceptors.
-    let spare_acceptors = (nodes - proposers - 1) / 2;
-    let spare = if proposers == 0 { spare_acceptors } else { spare_acceptors.min(proposers - 1) };
-    Contract {
-        consistency: Consistency::Linearizable,
-        durability: "A chosen value is on the disks of a majority of the acceptors.",
-        reads: Needs::Any(nodes - spare),
-        writes: Needs::Any(nodes - spare),
-        promises: vec![
-            Promise::Agreement,
-            Promise::Linearizable,
-            Promise::ReadYourWrites,
-            Promise::MonotonicReads,
-            Promise::NoLostWrites,
-        ],
-        tolerances: Fault::ALL.map(tolerance).to_vec(),
-        overwrites: false,
-        by_hand: Vec::new(),
+impl Guarantees for Settings {
+    fn contract(&self, nodes: u16) -> Contract {
+        let proposers = self.separate_proposers(nodes);
+        // A request needs a proposer and a majority of the acceptors.
+        let spare_acceptors = (nodes - proposers - 1) / 2;
+        let spare = if proposers == 0 { spare_acceptors } else { spare_acceptors.min(proposers - 1) };
+        Contract {
+            consistency: Consistency::Linearizable,
+            durability: "A chosen value is on the disks of a majority of the acceptors.",
+            reads: Needs::Any(nodes - spare),
+            writes: Needs::Any(nodes - spare),
+            promises: vec![
+                Promise::Agreement,
+                Promise::Linearizable,
+                Promise::ReadYourWrites,
+                Promise::MonotonicReads,
+                Promise::NoLostWrites,
+            ],
+            tolerances: Fault::ALL.map(tolerance).to_vec(),
+            overwrites: false,
+            by_hand: Vec::new(),
+        }
     }
-}
 
-/// See [`crate::profile::Profile::why_not_guaranteed`].
-pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
-    (promise == Promise::Converges).then_some(
-        "A node that hasn’t been told the chosen value learns it only when a client asks that node.",
-    )
-}
+    /// A compare-and-set is refused unless it expects an empty key.
+    fn calls(&self) -> Vec<CallKind> {
+        vec![CallKind::Read, CallKind::Write, CallKind::Cas]
+    }
 
-/// A compare-and-set is refused unless it expects an empty key.
-pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
-    vec![CallKind::Read, CallKind::Write, CallKind::Cas]
+    fn why_not_guaranteed(&self, _nodes: u16, promise: Promise) -> Option<&'static str> {
+        (promise == Promise::Converges).then_some(
+            "A node that hasn’t been told the chosen value learns it only when a client asks that node.",
+        )
+    }
 }
 
 fn tolerance(fault: Fault) -> Tolerance {

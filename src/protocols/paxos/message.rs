@@ -1,10 +1,10 @@
-//! The messages of Paxos, and their captions.
+//! The messages of Paxos.
 
-use netsplit_sim::ids::{Key, OpId, Value};
-use netsplit_sim::observe::caption::{Caption, Topic};
-use netsplit_sim::protocol::Label;
+use netsplit_sim::observe::caption::Caption;
 
+use super::captions;
 use crate::parts::store::Cell;
+use crate::prelude::*;
 
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct Message {
@@ -16,64 +16,50 @@ pub struct Message {
     pub body: Body,
 }
 
-#[derive(Clone, Copy, Debug, Hash)]
-pub enum Body {
-    Prepare,
-    /// Carries the last proposal that the acceptor accepted, and its number.
-    Promise(Option<(u64, Cell)>),
-    Accept(Cell),
-    /// The value is only for display.
-    Accepted(Value),
-    /// Carries the higher number that the acceptor has promised.
-    Reject(u64),
-    Chosen(Cell),
-    Query,
-    /// Whether the acceptor has accepted a proposal.
-    Report(bool),
+kinds! {
+    #[derive(Clone, Copy, Debug, Hash)]
+    pub enum Body {
+        /// A proposer asks an acceptor to reject all lower proposal numbers.
+        Prepare,
+        /// The acceptor agrees, and reports the number and value of the last proposal that it accepted.
+        Promise(Option<(u64, Cell)>),
+        /// The proposer asks an acceptor to accept a value.
+        Accept(Cell),
+        /// The acceptor has the value on disk.
+        // The value is only for display.
+        Accepted(Value),
+        /// The acceptor has promised a higher number.
+        Reject(u64),
+        /// The proposer announces the chosen value.
+        Chosen(Cell),
+        /// For a read, a proposer asks whether an acceptor has accepted any value. An acceptor that redirects a client also
+        /// queries the proposers, to find one that is up.
+        Query,
+        /// A node responds to a query, without promising anything.
+        // It carries whether the acceptor has accepted a proposal.
+        Report(bool),
+    }
 }
 
-impl Message {
-    pub(super) fn label(&self) -> Label {
-        let (kind, cell) = match self.body {
-            Body::Prepare => (0, None),
-            Body::Promise(accepted) => (1, accepted.map(|(_, cell)| cell)),
-            Body::Accept(cell) => (2, Some(cell)),
-            Body::Accepted(_) => (3, None),
-            Body::Reject(_) => (4, None),
-            Body::Chosen(cell) => (5, Some(cell)),
-            Body::Query => (6, None),
-            Body::Report(_) => (7, None),
-        };
-        let bytes = if cell.is_some() { 64 } else { 32 };
-        Label { kind, bytes, op: Some(self.op), version: cell.map(|cell| (self.key, cell.version)) }
-    }
+impl protocol::Message for Message {
+    type Kind = Body;
 
-    pub(super) fn caption(&self) -> Caption {
-        let numbered = |topic, verb: &str| Caption::new(topic, format!("{verb} {}", self.number), verb);
+    fn label(&self) -> Label {
         match self.body {
-            Body::Prepare => numbered(Topic::Vote, "prepare"),
-            Body::Promise(None) => numbered(Topic::Vote, "promise"),
-            Body::Promise(Some(accepted)) => {
-                let verb = format!("promise {}, accepted", self.number);
-                let short = proposal_caption("has", accepted).text;
-                Caption { topic: Topic::Vote, short, ..proposal_caption(&verb, accepted) }
+            Body::Promise(Some((_, cell))) | Body::Accept(cell) | Body::Chosen(cell) => {
+                Label::new(&self.body, 64).of(self.op).carrying(self.key, cell.version)
             }
-            Body::Accept(cell) => Caption::carrying(&format!("accept {}:", self.number), cell.value),
-            Body::Accepted(value) => {
-                Caption { value: Some(value), ..numbered(Topic::Acknowledgement, "accepted") }
-            }
-            Body::Reject(promised) => Caption::new(Topic::Refusal, format!("no: promised {promised}"), "no"),
-            Body::Chosen(cell) => Caption::carrying("chosen", cell.value),
-            Body::Query => Caption::word(Topic::Plain, "query"),
-            Body::Report(has_accepted) => {
-                Caption::word(Topic::Plain, if has_accepted { "not empty" } else { "empty" })
-            }
+            _ => Label::new(&self.body, 32).of(self.op),
         }
     }
-}
 
-/// The caption of an accepted proposal, such as `accepted v1 (2)`. The number decides which value a later proposer adopts.
-pub(super) fn proposal_caption(verb: &str, (number, cell): (u64, Cell)) -> Caption {
-    let caption = Caption::carrying(verb, cell.value);
-    Caption { text: format!("{} ({number})", caption.text), ..caption }
+    fn forge(&mut self, value: Value) {
+        if let Body::Promise(Some((_, cell))) | Body::Accept(cell) | Body::Chosen(cell) = &mut self.body {
+            cell.value = value;
+        }
+    }
+
+    fn caption(&self) -> Option<Caption> {
+        Some(captions::caption(self))
+    }
 }

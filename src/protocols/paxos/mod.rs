@@ -1,7 +1,7 @@
 //! Single-decree Paxos (Lamport, *Paxos Made Simple*, 2001, sections 2.2 to 2.4), with a separate instance for each key.
 //!
-//! The algorithm is in `paxos/proposer.rs` and `paxos/acceptor.rs`. This file holds their state, and
-//! dispatches requests and messages to them.
+//! The algorithm is in `proposer.rs` and `acceptor.rs`, with its durable state in `disk.rs`. This file dispatches requests and
+//! messages to them.
 //!
 //! A **proposer** picks a new proposal number, and sends it to the **acceptors** in a `Prepare`. An acceptor promises to
 //! reject all lower numbers, and reports the last proposal that it accepted. With promises from a majority, the proposer sends
@@ -23,34 +23,32 @@
 
 mod about;
 mod acceptor;
+mod captions;
 mod contract;
+mod disk;
 mod flaws;
 mod message;
 pub(crate) mod profile;
 mod proposer;
 mod redirect;
+mod settings;
 mod view;
 
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedMap;
-use netsplit_sim::durable::{Durable, Kept};
-use netsplit_sim::durable_parts;
-use netsplit_sim::frame::{Inspection, ReplicaView, Stores};
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, Value};
-use netsplit_sim::observe::caption::{Caption, Lane};
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Context, HealthCheck, Label, Protocol, Readiness, Request};
-use netsplit_watch_macro::watched;
+use netsplit_sim::durable::Durable;
 
 use crate::parts::durable_map::DurableMap;
-use crate::parts::store::{Cell, Store};
-use crate::texts;
+use crate::parts::store::Cell;
+use crate::prelude::*;
 
-use about::Settings;
-pub use contract::{calls, contract};
+pub use about::{Note, Refusal, Timer};
+pub use disk::Disk;
 pub use flaws::Flaw;
 pub use message::{Body, Message};
+pub use settings::{Asked, Settings};
+
+use disk::Instance;
 use proposer::Attempt;
 use redirect::Route;
 
@@ -68,28 +66,6 @@ pub struct Paxos {
     route: Route,
 }
 
-/// The state that survives a crash.
-#[derive(Clone, Default)]
-pub struct Disk {
-    instances: DurableMap<Key, Instance>,
-    learned: Store,
-    /// The parameter `proposers` at the node's first start. Majorities of different sets of acceptors may not overlap, so
-    /// later changes are ignored.
-    proposers: Kept<Option<u16>>,
-}
-
-durable_parts!(Disk: instances, learned, proposers);
-
-/// A node's durable state for one key. Proposal numbers start at 1, so 0 means none.
-#[derive(Clone, Copy, Default)]
-struct Instance {
-    promised: u64,
-    /// The last proposal that this acceptor accepted, and its number.
-    accepted: Option<(u64, Cell)>,
-    /// The last number that this proposer used.
-    proposed: u64,
-}
-
 #[watched]
 impl Paxos {
     fn instance(&self, key: Key) -> Instance {
@@ -103,7 +79,7 @@ impl Paxos {
 
     /// The number of acceptors. They are the lowest-numbered nodes.
     fn acceptors(&self) -> u16 {
-        self.nodes - self.disk.proposers.get().unwrap_or(self.settings.proposers)
+        self.nodes - self.disk.proposers.get().unwrap_or_else(|| self.settings.separate_proposers(self.nodes))
     }
 
     fn majority(&self) -> u16 {
@@ -133,34 +109,34 @@ fn outcome(request: Request, chosen: Cell) -> Answer {
         (Call::Cas { .. }, true) => Answer::Swapped(chosen.version),
         (Call::Cas { .. }, false) => Answer::NotSwapped,
         (_, true) => Answer::Written(chosen.version),
-        (_, false) => Answer::Refused(texts::ALREADY_CHOSEN),
+        (_, false) => Answer::Refused(Reason::AlreadyChosen),
     }
 }
 
 #[watched]
 impl Protocol for Paxos {
+    type Settings = Settings;
     type Message = Message;
-    /// The key whose attempt has timed out.
-    type Timer = Key;
-    type Stable = Disk;
+    type Timer = Timer;
+    type Note = Note;
+    type Command = Never;
+    type Disk = Disk;
 
-    fn about() -> About {
-        about::about()
-    }
+    const NAME: Name = about::NAME;
+    const DRAWING: Drawing<Self> = Drawing { inspect: Self::inspect, lane: Self::lane, ..Drawing::NONE };
 
-    fn boot(me: NodeId, nodes: u16, parameters: &[u64], mut disk: Disk) -> Self {
-        let settings = Settings::of(parameters, nodes);
+    fn boot(me: NodeId, nodes: u16, settings: &Settings, mut disk: Disk) -> Self {
         if settings.flaw == Flaw::ForgetsOnRestart {
             disk.instances = DurableMap::default();
         }
         if disk.proposers.get().is_none() {
-            disk.proposers.set(Some(settings.proposers));
+            disk.proposers.set(Some(settings.separate_proposers(nodes)));
             disk.proposers.synced();
         }
-        Self { me, nodes, settings, disk, attempts: OrderedMap::new(), route: Route::default() }
+        Self { me, nodes, settings: *settings, disk, attempts: OrderedMap::new(), route: Route::default() }
     }
 
-    fn stable(&mut self) -> &mut Disk {
+    fn disk(&mut self) -> &mut Disk {
         &mut self.disk
     }
 
@@ -168,7 +144,7 @@ impl Protocol for Paxos {
         if !matches!(request.call, Call::Read { .. } | Call::Write { .. } | Call::Cas { from: None, .. })
             || request.call.writes() == Some(Value::TOMBSTONE)
         {
-            context.reply(request, Answer::Refused(texts::WRITE_ONCE));
+            context.reply(request, Answer::Refused(Refusal::WriteOnce.reason()));
         } else if let Some(chosen) = self.disk.learned.get(request.call.key()) {
             context.reply(request, outcome(request, chosen));
         } else if self.me.0 < self.first_proposer() {
@@ -192,12 +168,14 @@ impl Protocol for Paxos {
         self.send(from, Message { body: response, ..message }, context);
     }
 
-    fn on_timer(&mut self, key: Key, context: &mut Context<'_, Self>) {
+    fn on_timer(&mut self, Timer::Retry(key): Timer, context: &mut Context<'_, Self>) {
         self.retry(key, context);
     }
 
-    fn on_configure(&mut self, parameters: &[u64], _context: &mut Context<'_, Self>) {
-        self.settings = Settings::of(parameters, self.nodes);
+    fn on_order(&mut self, order: Order<'_, Self>, _context: &mut Context<'_, Self>) {
+        if let Order::Configure(settings) = order {
+            self.settings = *settings;
+        }
     }
 
     fn readiness(&self, check: &HealthCheck) -> Readiness {
@@ -208,56 +186,20 @@ impl Protocol for Paxos {
         Readiness::with_quorum(acceptors.majority_in(check.reached), acceptors)
     }
 
-    fn forge(message: &mut Message, value: Value) {
-        if let Body::Promise(Some((_, cell))) | Body::Accept(cell) | Body::Chosen(cell) = &mut message.body {
-            cell.value = value;
-        }
-    }
-
-    fn label(message: &Message) -> Label {
-        message.label()
-    }
-
-    fn caption(message: &Message) -> Option<Caption> {
-        Some(message.caption())
-    }
-
-    fn lane(&self, key: Key) -> Lane {
-        Lane { caption: self.proposer_caption(key).or_else(|| self.acceptor_caption(key)), ..Lane::default() }
-    }
-
-    fn timer_label(_key: Key) -> u8 {
-        0
-    }
-
     fn view(&self, view: &mut ReplicaView) {
-        view.role = match self.first_proposer() {
-            0 => "replica",
-            first if self.me.0 < first => "acceptor",
-            _ => "proposer",
-        };
-        let is_only_acceptor = self.me.0 < self.first_proposer();
-        view.proposes = self.first_proposer() > 0 && !is_only_acceptor;
-        if is_only_acceptor && !self.settings.announces {
-            view.stores = Stores::Votes;
-        }
-        view.summary = self.summary();
-        self.disk.learned.view(view);
-    }
-
-    fn inspect(&self, inspection: &mut Inspection) {
-        self.fill_inspection(inspection);
+        self.show(view);
     }
 
     /// A node that is only an acceptor stores no chosen values, unless proposers announce them or a client has asked it.
     fn keeps_key(&self, _key: Key) -> bool {
         let is_proposer = self.me.0 >= self.first_proposer();
-        is_proposer || self.settings.announces || self.disk.learned.iter().next().is_some()
+        is_proposer || self.settings.announce || self.disk.learned.iter().next().is_some()
     }
 
-    fn keeps(&self, written: &Written) -> bool {
+    fn keeps(&self, written: &Written, place: Place) -> bool {
         let accepted = self.instance(written.key).accepted.map(|(_, cell)| cell);
-        [accepted, self.disk.learned.get(written.key)].iter().flatten().any(|cell| cell.op == written.op)
+        let cells = [accepted, self.disk.learned.get(written.key)];
+        place == Place::Disk && cells.iter().flatten().any(|cell| cell.op == written.op)
     }
 
     fn footprint(&self) -> usize {

@@ -41,7 +41,6 @@ pub(crate) static PROFILE: Profile = Profile {
         source: "Lamport (2001), section 2.2: two phases, each a round trip",
     }],
     scaled_timeouts: &[("retry", 6)],
-    why_not_guaranteed: super::contract::why_not_guaranteed,
     purpose: Purpose::Consensus,
     flaws: super::Flaw::ALL,
     replication_messages: &["Accept", "Chosen"],

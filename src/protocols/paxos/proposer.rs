@@ -1,15 +1,11 @@
 //! The proposer (section 2.2, phases 1a and 2a), which also learns the chosen value (section 2.3).
 
 use netsplit_sim::collections::node_set::Nodes;
-use netsplit_sim::ids::{Key, NodeId, Version};
 use netsplit_sim::observe::milestone::Milestone;
-use netsplit_sim::protocol::{Answer, Context, Request, TimerId};
-use netsplit_watch_macro::watched;
 
-use super::about::{NOTE_ADOPTED, NOTE_LEARNED, NOTE_RETRIED};
-use super::{ATTEMPTS, Body, Flaw, Instance, Message, Paxos, outcome};
+use super::{ATTEMPTS, Asked, Body, Flaw, Instance, Message, Note, Paxos, Timer, outcome};
 use crate::parts::store::Cell;
-use crate::texts;
+use crate::prelude::*;
 
 /// One run through the two phases, under one proposal number.
 #[derive(Clone)]
@@ -72,7 +68,7 @@ impl Paxos {
             requests,
             rejected_for: 0,
             failures,
-            timer: context.set_timer(timeout, key),
+            timer: context.set_timer(timeout, Timer::Retry(key)),
         };
         self.attempts.insert(key, attempt);
         self.ask_acceptors(Message { key, number, op, body }, failures, context);
@@ -80,7 +76,7 @@ impl Paxos {
 
     fn ask_acceptors(&mut self, message: Message, failures: u8, context: &mut Context<'_, Self>) {
         let acceptors = self.acceptors();
-        let (start, count) = if self.settings.asks_majority && failures == 0 {
+        let (start, count) = if self.settings.ask == Asked::Majority && failures == 0 {
             (self.me.0 - self.first_proposer(), self.majority())
         } else {
             (0, acceptors)
@@ -139,7 +135,7 @@ impl Paxos {
             if self.settings.flaw == Flaw::IgnoresAccepted { own.or(reported) } else { reported.or(own) };
         let Some(cell) = cell else { return self.report_empty(promise.key, context) };
         if own.is_some_and(|own| own.op != cell.op) {
-            context.note(NOTE_ADOPTED);
+            context.note(Note::Adopted);
         }
         (attempt.phase, attempt.agreed) = (Phase::Proposing(cell), Nodes::default());
         let failures = attempt.failures;
@@ -167,7 +163,7 @@ impl Paxos {
         }
         self.disk.learned.put(key, cell);
         context.sync();
-        context.note(NOTE_LEARNED);
+        context.note(Note::Learned);
         context.visible(key, cell.op);
         context.milestone(Milestone::Learned { key, value: cell.value, op: cell.op });
         if let Some(attempt) = self.attempts.remove(&key) {
@@ -179,7 +175,7 @@ impl Paxos {
     }
 
     fn announce(&self, chosen: Message, context: &mut Context<'_, Self>) {
-        if self.settings.announces {
+        if self.settings.announce {
             for to in (0..self.nodes).map(NodeId).filter(|to| *to != self.me) {
                 context.send(to, chosen);
             }
@@ -192,13 +188,13 @@ impl Paxos {
             return;
         };
         if failures + 1 < ATTEMPTS {
-            context.note(NOTE_RETRIED);
+            context.note(Note::Retried);
             return self.start(requests, rejected_for, failures + 1, context);
         }
         for request in requests {
             // An acceptor may have accepted a write's value, so another proposer can still get it chosen.
             let answer = if request.call.writes().is_some() { Answer::Unknown } else { Answer::Refused };
-            context.reply(request, answer(texts::NO_MAJORITY));
+            context.reply(request, answer(Reason::NoMajority));
         }
     }
 }

@@ -4,11 +4,8 @@
 //! costs a client at most two timeouts. A probe doesn't show whether the proposer can reach the client or a majority, so after
 //! a partial cut the client has to try another node by itself.
 
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{Answer, Context, Request};
-use netsplit_watch_macro::watched;
-
 use super::{Body, Message, Paxos};
+use crate::prelude::*;
 
 /// No proposal has this number.
 pub(super) const PROBE: u64 = 0;

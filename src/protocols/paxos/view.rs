@@ -1,15 +1,34 @@
 //! The state that the map, the Node state panel and the diagram's lanes show.
 
-use netsplit_sim::frame::{Column, Fact, Inspection, Shape};
-use netsplit_sim::ids::Key;
-use netsplit_sim::observe::caption::{Caption, Topic};
+use netsplit_sim::frame::{Column, Fact, Shape, Stores};
+use netsplit_sim::observe::caption::{Caption, Lane, Topic};
 
-use super::message::proposal_caption;
+use super::captions::proposal_caption;
 use super::proposer::Phase;
 use super::{Instance, Paxos};
+use crate::prelude::*;
 
 impl Paxos {
-    pub(super) fn proposer_caption(&self, key: Key) -> Option<Caption> {
+    pub(super) fn show(&self, view: &mut ReplicaView) {
+        view.role = match self.first_proposer() {
+            0 => "replica",
+            first if self.me.0 < first => "acceptor",
+            _ => "proposer",
+        };
+        let is_only_acceptor = self.me.0 < self.first_proposer();
+        view.proposes = self.first_proposer() > 0 && !is_only_acceptor;
+        if is_only_acceptor && !self.settings.announce {
+            view.stores = Stores::Votes;
+        }
+        view.summary = self.summary();
+        self.disk.learned.view(view);
+    }
+
+    pub(super) fn lane(&self, key: Key) -> Lane {
+        Lane { caption: self.proposer_caption(key).or_else(|| self.acceptor_caption(key)), ..Lane::default() }
+    }
+
+    fn proposer_caption(&self, key: Key) -> Option<Caption> {
         if let Some(chosen) = self.disk.learned.get(key) {
             return Some(Caption::carrying("learned", chosen.value));
         }
@@ -21,7 +40,7 @@ impl Paxos {
         })
     }
 
-    pub(super) fn acceptor_caption(&self, key: Key) -> Option<Caption> {
+    fn acceptor_caption(&self, key: Key) -> Option<Caption> {
         let instance = self.instance(key);
         let promised = format!("promised {}", instance.promised);
         match instance.accepted {
@@ -32,7 +51,7 @@ impl Paxos {
     }
 
     /// Describes only the highest key with a promise, because a run can have 1,000 instances and goes through them in order.
-    pub(super) fn summary(&self) -> Vec<Column> {
+    fn summary(&self) -> Vec<Column> {
         let latest = self.disk.instances.as_map().iter().rfind(|(_, instance)| instance.promised > 0);
         let mut columns = acceptor_columns(latest);
         if latest.is_none() && self.me.0 < self.acceptors() {
@@ -41,7 +60,7 @@ impl Paxos {
         columns
     }
 
-    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
+    pub(super) fn inspect(&self, inspection: &mut Inspection) {
         inspection.fields.push(("acceptors", self.acceptors().to_string()));
         inspection.fields.push(("majority", self.majority().to_string()));
         inspection.columns.extend(acceptor_columns(self.disk.instances.as_map()));

@@ -1,19 +1,15 @@
 //! The backup: it decides which primary to follow, appends that primary's entries and acknowledges them.
 
-use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
 use netsplit_sim::collections::ordered::OrderedMap;
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::protocol::{Context, TimerId};
-use netsplit_sim::time::{Span, Time};
+use netsplit_sim::time::Time;
 
-use super::about::note;
 use super::disk::{Epoch, Snapshot};
 use super::log_shipping::AppendResult;
-use super::message::{Append, Message, Next, Timer};
-use super::{Flaw, PrimaryBackup, Role};
+use super::message::{Append, Message, Next};
+use super::{AckAfter, Flaw, Note, PrimaryBackup, Role, Timer};
+use crate::prelude::*;
 
 /// The most out-of-order messages that a backup buffers.
 const MAX_EARLY: usize = 64;
@@ -64,7 +60,7 @@ impl Following {
 impl PrimaryBackup {
     /// Whether this is the node's current epoch. With epochs turned off, only the primary is compared.
     pub(super) fn is_current(&self, epoch: Epoch) -> bool {
-        if self.settings.epochs { epoch == self.disk.epoch.get() } else { epoch.node == self.leader() }
+        if self.settings.has_epochs() { epoch == self.disk.epoch.get() } else { epoch.node == self.leader() }
     }
 
     /// Becomes a backup of this epoch's primary. If it already follows that primary, it starts over.
@@ -80,7 +76,7 @@ impl PrimaryBackup {
             self.watch(epoch.node, now);
             self.detector.restart(epoch.node, now);
             // A single voter has had no node to watch so far.
-            if self.heartbeat_timer.is_none() && self.settings.automatic {
+            if self.heartbeat_timer.is_none() && self.is_automatic() {
                 self.begin_heartbeats(context);
             }
         }
@@ -92,7 +88,7 @@ impl PrimaryBackup {
             context.cancel_timer(timer);
         }
         if self.role == Role::Primary {
-            context.note(note::STEPPED_DOWN);
+            context.note(Note::SteppedDown);
         }
         self.role = Role::Backup;
         let requests = self.stop_leading(context).into_iter().chain(self.stop_campaigning(context));
@@ -114,9 +110,9 @@ impl PrimaryBackup {
         context: &mut Context<'_, Self>,
     ) -> bool {
         let mine = self.disk.epoch.get();
-        let old = self.settings.epochs && epoch < mine;
+        let old = self.settings.has_epochs() && epoch < mine;
         if old {
-            context.note(note::REFUSED);
+            context.note(Note::Refused);
             context.send(from, Message::Stale { epoch: mine });
         }
         old
@@ -125,7 +121,7 @@ impl PrimaryBackup {
     /// Whether to accept entries from this sender. A backup accepts them from its primary, and a candidate
     /// from the voter whose log it is fetching.
     fn accepts_entries_from(&mut self, from: NodeId, epoch: Epoch, context: &mut Context<'_, Self>) -> bool {
-        if self.settings.epochs {
+        if self.settings.has_epochs() {
             if self.settings.flaw == Flaw::AcceptsOldEpochs && epoch < self.disk.epoch.get() {
                 return self.role == Role::Backup;
             }
@@ -139,7 +135,7 @@ impl PrimaryBackup {
                 Role::Primary => false,
             };
         }
-        if self.settings.automatic {
+        if self.is_automatic() {
             return self.role == Role::Backup && self.leader() == from;
         }
         // When two primaries meet, the lower-numbered one stays primary and sends its log to the other.
@@ -190,14 +186,15 @@ impl PrimaryBackup {
         let index = index.min(self.following.verified);
         if index > self.applied {
             self.apply_to(index, context);
-            if self.settings.acks_when_applied {
+            if self.settings.ack_after == AckAfter::Apply {
                 self.send_ack(context);
             }
         }
     }
 
     fn ack(&self, epoch: Epoch, have: u64, next: Next) -> Message {
-        let unapplied = if self.settings.acks_when_applied { have.saturating_sub(self.applied) } else { 0 };
+        let unapplied =
+            if self.settings.ack_after == AckAfter::Apply { have.saturating_sub(self.applied) } else { 0 };
         Message::Ack { epoch, have, next, unapplied }
     }
 
@@ -255,7 +252,7 @@ impl PrimaryBackup {
         self.following.behind |= lacks;
         if self.following.behind && !lacks && self.following.verified >= end {
             self.following.behind = false;
-            context.note(note::CAUGHT_UP);
+            context.note(Note::CaughtUp);
         }
         if self.following.has_caught_up() {
             self.following.first_copy.get_or_insert(verified);
@@ -329,7 +326,7 @@ impl PrimaryBackup {
     /// A node with an empty log may have lost its disk, so it asks the primary for the log. With automatic
     /// failover it doesn't need to, because heartbeats show what it is missing.
     pub(super) fn look_for_primary(&mut self, context: &mut Context<'_, Self>) {
-        if self.disk.end() == 0 && !self.settings.automatic && self.leader() != self.me {
+        if self.disk.end() == 0 && !self.is_automatic() && self.leader() != self.me {
             context.send(self.leader(), Message::Hello);
             self.takeover.ask_after(self.settings.resend, context);
         }
@@ -337,7 +334,7 @@ impl PrimaryBackup {
 
     /// Repeats the `Hello` to every node, because the primary may have changed.
     pub(super) fn repeat_hello(&mut self, context: &mut Context<'_, Self>) {
-        if !self.following.has_match && self.disk.end() == 0 && !self.settings.automatic {
+        if !self.following.has_match && self.disk.end() == 0 && !self.is_automatic() {
             self.to_all(&Message::Hello, context);
             self.other_readers(context).iter().for_each(|reader| context.send(reader, Message::Hello));
             self.takeover.ask_after(self.settings.resend, context);

@@ -1,10 +1,11 @@
-//! The words on the arrows of a space-time diagram.
+//! The words on the arrows and lanes of a space-time diagram.
 
-use netsplit_sim::ids::{Endpoint, NodeId};
-use netsplit_sim::observe::caption::{Caption, Topic};
+use netsplit_sim::ids::Endpoint;
+use netsplit_sim::observe::caption::{Caption, Lane, Topic};
 
-use super::message::Message;
+use super::{Message, PrimaryBackup, Role};
 use crate::describe::replicated;
+use crate::prelude::*;
 
 pub(super) fn caption(message: &Message) -> Option<Caption> {
     Some(match message {
@@ -36,7 +37,11 @@ pub(super) fn caption(message: &Message) -> Option<Caption> {
     })
 }
 
-/// The words on the lane of a backup that suspects its primary.
-pub(super) fn suspects(primary: NodeId) -> Caption {
-    Caption::new(Topic::Refusal, format!("suspects {}", Endpoint::from(primary)), "suspects")
+/// The lane of a backup that suspects its primary says so.
+pub(super) fn lane(node: &PrimaryBackup, _key: Key) -> Lane {
+    let primary = node.leader();
+    let suspects = node.role == Role::Backup && node.detector.suspects(primary);
+    let caption =
+        || Caption::new(Topic::Refusal, format!("suspects {}", Endpoint::from(primary)), "suspects");
+    Lane { caption: suspects.then(caption), ..Lane::default() }
 }

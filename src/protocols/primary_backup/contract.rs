@@ -1,10 +1,11 @@
 //! The guarantees of primary-backup replication with given settings, and the faults that they survive.
 
-use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{ByHand, Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
+use netsplit_sim::protocol::ByHand;
 
-use super::about::{ReadAt, Settings, command};
+use super::{Command, ReadAt, Settings};
+use crate::guarantees::AtLevels;
 use crate::parts::detector::Rule;
+use crate::prelude::*;
 use crate::supervision;
 
 /// How failover affects acknowledged writes.
@@ -27,55 +28,108 @@ enum Failover {
 /// acknowledged write. So `acks` has to be at least the number of nodes that a majority leaves out.
 fn failover(settings: &Settings, nodes: u16) -> Failover {
     let left_out = usize::from(nodes.saturating_sub(1) / 2);
-    match (settings.automatic, settings.epochs) {
+    match (settings.is_automatic(), settings.has_epochs()) {
         _ if nodes == 1 => Failover::Manual,
-        _ if settings.is_supervised && promotes_safely(settings, nodes) => Failover::Safe,
-        _ if settings.is_supervised => Failover::Lossy,
-        (false, _) if settings.acks == 0 => Failover::ManualAsync,
+        _ if settings.is_supervised() && promotes_safely(settings, nodes) => Failover::Safe,
+        _ if settings.is_supervised() => Failover::Lossy,
+        (false, _) if settings.required_acks() == 0 => Failover::ManualAsync,
         (false, _) => Failover::Manual,
         (true, false) => Failover::SplitBrain,
-        (true, true) if settings.acks >= left_out => Failover::Safe,
+        (true, true) if settings.required_acks() >= left_out => Failover::Safe,
         (true, true) => Failover::Lossy,
     }
 }
 
-pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
-    let settings = Settings::new(parameters);
-    if settings.is_supervised && nodes > 1 {
-        return supervised(&settings, nodes);
+impl Guarantees for Settings {
+    const AT_LEVELS: Option<AtLevels<Self>> = Some(super::levels::at_levels);
+
+    fn contract(&self, nodes: u16) -> Contract {
+        if self.is_supervised() && nodes > 1 {
+            return supervised(self, nodes);
+        }
+        let failover = failover(self, nodes);
+        let current = match (failover, self.reads) {
+            (_, _) if nodes == 1 => true,
+            (Failover::Manual, ReadAt::Primary | ReadAt::Unconfirmed) | (Failover::Safe, ReadAt::Primary) => {
+                true
+            }
+            _ => false,
+        };
+        let durable = matches!(failover, Failover::Manual | Failover::Safe);
+        // A detector that often suspects healthy nodes can replace every primary before its backups catch up.
+        let oversensitive =
+            self.is_automatic() && matches!(self.detector_rule(), Rule::Phi(phi) if phi < 3.0);
+        let mut promises = if oversensitive || keeps_two_primaries(self, nodes) {
+            Vec::new()
+        } else {
+            vec![Promise::Converges]
+        };
+        if durable {
+            promises.insert(0, Promise::NoLostWrites);
+        }
+        if current {
+            promises.splice(0..0, [Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads]);
+        } else {
+            promises.splice(0..0, session_guarantees(self, nodes).iter().copied());
+        }
+        let (reads, writes) = needs(self, failover, nodes);
+        Contract {
+            consistency: if current { Consistency::Linearizable } else { Consistency::Eventual },
+            durability: durability(failover, self.required_acks() + 1 >= usize::from(nodes)),
+            reads,
+            writes,
+            promises,
+            tolerances: Fault::ALL.map(|fault| tolerance(fault, failover)).to_vec(),
+            overwrites: false,
+            by_hand: by_hand(self, self.required_acks(), nodes),
+        }
     }
-    let failover = failover(&settings, nodes);
-    let current = match (failover, settings.reads) {
-        (_, _) if nodes == 1 => true,
-        (Failover::Manual, ReadAt::Primary | ReadAt::Unconfirmed) | (Failover::Safe, ReadAt::Primary) => true,
-        _ => false,
-    };
-    let durable = matches!(failover, Failover::Manual | Failover::Safe);
-    // A detector that often suspects healthy nodes can replace every primary before its backups catch up.
-    let oversensitive = settings.automatic && matches!(settings.rule, Rule::Phi(phi) if phi < 3.0);
-    let mut promises = if oversensitive || keeps_two_primaries(&settings, nodes) {
-        Vec::new()
-    } else {
-        vec![Promise::Converges]
-    };
-    if durable {
-        promises.insert(0, Promise::NoLostWrites);
+
+    fn why_not_guaranteed(&self, nodes: u16, promise: Promise) -> Option<&'static str> {
+        Some(match (promise, failover(self, nodes)) {
+            (Promise::ReadAtomic, _) => return None,
+            (Promise::Converges, _) if keeps_two_primaries(self, nodes) => {
+                "A replaced primary keeps its own data until you demote it."
+            }
+            (Promise::Converges, _) => {
+                "The phi threshold is so low that healthy primaries can be replaced before the backups catch up."
+            }
+            (Promise::Linearizable, _) if self.reads == ReadAt::Session => {
+                "A session token covers only the writes that its client has made or read, so a read can miss another client’s write."
+            }
+            (Promise::MonotonicReads, Failover::Safe) if self.reads == ReadAt::Session => {
+                "A backup can show a write that isn’t committed yet, and a failover can then discard that write."
+            }
+            // The primary applies a write only once it is acknowledged, which is after a backup has applied it.
+            _ if promise != Promise::NoLostWrites
+                && self.reads == ReadAt::Any
+                && self.required_acks() > 0 =>
+            {
+                "Backups serve reads, and a backup can show a write before the other replicas do, or after them."
+            }
+            _ if promise != Promise::NoLostWrites && self.reads == ReadAt::Any => {
+                "Backups serve reads, and a backup may not have the latest write yet."
+            }
+            (_, Failover::SplitBrain) => {
+                "Without epochs there can be two primaries (split brain), and each misses the other’s writes."
+            }
+            (_, Failover::ManualAsync | Failover::Lossy) if self.required_acks() == 0 => {
+                "Replication is asynchronous, so an acknowledged write is lost if the primary is replaced before a backup has it."
+            }
+            (_, Failover::Lossy) if self.in_sync => {
+                "An unclean election can promote a backup that is out of sync, and so is missing acknowledged writes."
+            }
+            (_, Failover::Lossy) => {
+                "Too few backups acknowledge each write, so a failover can promote one that is missing acknowledged writes."
+            }
+            _ => {
+                "The primary serves reads without confirming that it is still the primary, so a replaced one can return stale data."
+            }
+        })
     }
-    if current {
-        promises.splice(0..0, [Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads]);
-    } else {
-        promises.splice(0..0, session_guarantees(&settings, nodes).iter().copied());
-    }
-    let (reads, writes) = needs(&settings, failover, nodes);
-    Contract {
-        consistency: if current { Consistency::Linearizable } else { Consistency::Eventual },
-        durability: durability(failover, settings.acks + 1 >= usize::from(nodes)),
-        reads,
-        writes,
-        promises,
-        tolerances: Fault::ALL.map(|fault| tolerance(fault, failover)).to_vec(),
-        overwrites: false,
-        by_hand: by_hand(&settings, nodes),
+
+    fn calls(&self) -> Vec<CallKind> {
+        vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add, CallKind::Delete]
     }
 }
 
@@ -93,10 +147,10 @@ fn session_guarantees(settings: &Settings, nodes: u16) -> &'static [Promise] {
 
 /// Whether every backup that the controller may promote has every acknowledged write.
 fn promotes_safely(settings: &Settings, nodes: u16) -> bool {
-    if settings.has_in_sync_set {
-        !(settings.allows_unclean_election && settings.fails_over)
+    if settings.in_sync {
+        !(settings.unclean_election && settings.fails_over())
     } else {
-        settings.acks + 1 >= usize::from(nodes)
+        settings.required_acks() + 1 >= usize::from(nodes)
     }
 }
 
@@ -114,16 +168,16 @@ fn supervised(settings: &Settings, nodes: u16) -> Contract {
         (Promise::NoLostWrites, durable),
         (Promise::Converges, !keeps_two_primaries(settings, nodes)),
     ];
-    let least = if settings.has_in_sync_set { settings.min_in_sync } else { settings.acks + 1 } as u16;
+    let least = if settings.in_sync { settings.min_in_sync } else { settings.required_acks() as u16 + 1 };
     let writes = match supervision::needs(nodes, least) {
-        Needs::Any(any) if !settings.fails_over => Needs::Primary(any - 1),
-        _ if !settings.fails_over => Needs::Roles("the primary, and a majority of the controller"),
+        Needs::Any(any) if !settings.fails_over() => Needs::Primary(any - 1),
+        _ if !settings.fails_over() => Needs::Roles("the primary, and a majority of the controller"),
         needs => needs,
     };
     let tolerance = |fault| {
-        let usual = tolerance(fault, if settings.fails_over { Failover::Safe } else { Failover::Manual });
+        let usual = tolerance(fault, if settings.fails_over() { Failover::Safe } else { Failover::Manual });
         let then = match fault {
-            Fault::Duplication if settings.has_in_sync_set && settings.min_in_sync > 1 => {
+            Fault::Duplication if settings.in_sync && settings.min_in_sync > 1 => {
                 let then = "A late duplicate of a refused write can take effect once the in-sync set has grown again.";
                 return Tolerance { fault, survives: Survives::None, then };
             }
@@ -131,7 +185,7 @@ fn supervised(settings: &Settings, nodes: u16) -> Contract {
                 "A node that the controller hears counts as healthy, even if it can’t hear the controller. Requests may then wait \
                  until the link heals."
             }
-            Fault::Cut if settings.has_in_sync_set => {
+            Fault::Cut if settings.in_sync => {
                 "Writes wait until the controller has taken the unreachable backups out of the in-sync set. That needs a \
                  majority of the controller, and so does a promotion."
             }
@@ -146,16 +200,18 @@ fn supervised(settings: &Settings, nodes: u16) -> Contract {
         };
         Tolerance { then, ..usual }
     };
-    let by_hand = by_hand(&Settings { acks: 0, ..*settings }, nodes).into_iter().map(|mut by_hand| {
+    let by_hand = by_hand(settings, 0, nodes).into_iter().map(|mut by_hand| {
         // The controller grants a promotion by the same rule as in a failover.
-        if by_hand.command == command::PROMOTE {
-            by_hand.ends.retain(|promise| *promise == Promise::Converges && settings.demote_after.is_none());
+        if by_hand.command == Command::Promote as u8 {
+            by_hand
+                .ends
+                .retain(|promise| *promise == Promise::Converges && settings.demotion_delay().is_none());
         }
         by_hand
     });
     Contract {
         consistency: if current { Consistency::Linearizable } else { Consistency::Eventual },
-        durability: match (settings.has_in_sync_set, durable) {
+        durability: match (settings.in_sync, durable) {
             (true, true) => {
                 "An acknowledged write is on the disk of every replica in the in-sync set, and only those are promoted."
             }
@@ -177,79 +233,37 @@ fn supervised(settings: &Settings, nodes: u16) -> Contract {
 fn keeps_two_primaries(settings: &Settings, nodes: u16) -> bool {
     // Even with manual failover, the controller replaces a primary whose node is removed.
     nodes > 1
-        && (settings.fails_over || settings.is_supervised)
-        && settings.epochs
-        && settings.demote_after.is_none()
+        && (settings.fails_over() || settings.is_supervised())
+        && settings.has_epochs()
+        && settings.demotion_delay().is_none()
 }
 
 /// The guarantees that each operator's command puts at risk. A promotion is safe if there is a vote and reads
 /// are confirmed. A forced promotion has no vote, and the operator can't tell a crashed primary from a
 /// partitioned one.
-fn by_hand(settings: &Settings, nodes: u16) -> Vec<ByHand> {
+fn by_hand(settings: &Settings, acks: usize, nodes: u16) -> Vec<ByHand> {
     let current = [Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads];
     // Two primaries may depose each other. With manual failover no node then takes over, so the replicas
     // don't converge. Without epochs, neither of them has to give way.
-    let convergence = (!settings.automatic || !settings.epochs).then_some(Promise::Converges);
-    let ends = |command, then, loses: bool| {
+    let convergence = (!settings.is_automatic() || !settings.has_epochs()).then_some(Promise::Converges);
+    let ends = |command: Command, then, loses: bool| {
         let lost = loses.then_some(Promise::NoLostWrites);
-        ByHand { command, ends: current.into_iter().chain(lost).chain(convergence).collect(), then }
+        ByHand {
+            command: command as u8,
+            ends: current.into_iter().chain(lost).chain(convergence).collect(),
+            then,
+        }
     };
-    let not_all = settings.acks + 1 < usize::from(nodes);
-    let by_vote = settings.epochs && settings.acks >= usize::from(nodes.saturating_sub(1) / 2);
+    let not_all = acks + 1 < usize::from(nodes);
+    let by_vote = settings.has_epochs() && acks >= usize::from(nodes.saturating_sub(1) / 2);
     let promoted = "A backup was promoted manually. The old primary may not know that and keep serving requests, or both may step down.";
     let forced = "A node was promoted by force. It may be missing acknowledged writes, and the old primary may keep serving requests.";
-    let promote = (!settings.automatic).then(|| ends(command::PROMOTE, promoted, not_all && !by_vote));
-    let force = ends(command::FORCE, forced, not_all);
+    let promote = (!settings.is_automatic()).then(|| ends(Command::Promote, promoted, not_all && !by_vote));
+    let force = ends(Command::Force, forced, not_all);
     // A demoted node never becomes a candidate, so even automatic failover may find no new primary.
     let then = "A node was demoted. If no other node takes over, the backups can’t catch up.";
-    let demote = ByHand { command: command::DEMOTE, ends: vec![Promise::Converges], then };
+    let demote = ByHand { command: Command::Demote as u8, ends: vec![Promise::Converges], then };
     if nodes == 1 { Vec::new() } else { promote.into_iter().chain([demote, force]).collect() }
-}
-
-/// See [`crate::profile::Profile::why_not_guaranteed`].
-pub(super) fn why_not_guaranteed(parameters: &[u64], nodes: u16, promise: Promise) -> Option<&'static str> {
-    let settings = Settings::new(parameters);
-    Some(match (promise, failover(&settings, nodes)) {
-        (Promise::ReadAtomic, _) => return None,
-        (Promise::Converges, _) if keeps_two_primaries(&settings, nodes) => {
-            "A replaced primary keeps its own data until you demote it."
-        }
-        (Promise::Converges, _) => {
-            "The phi threshold is so low that healthy primaries can be replaced before the backups catch up."
-        }
-        (Promise::Linearizable, _) if settings.reads == ReadAt::Session => {
-            "A session token covers only the writes that its client has made or read, so a read can miss another client’s write."
-        }
-        (Promise::MonotonicReads, Failover::Safe) if settings.reads == ReadAt::Session => {
-            "A backup can show a write that isn’t committed yet, and a failover can then discard that write."
-        }
-        // The primary applies a write only once it is acknowledged, which is after a backup has applied it.
-        _ if promise != Promise::NoLostWrites && settings.reads == ReadAt::Any && settings.acks > 0 => {
-            "Backups serve reads, and a backup can show a write before the other replicas do, or after them."
-        }
-        _ if promise != Promise::NoLostWrites && settings.reads == ReadAt::Any => {
-            "Backups serve reads, and a backup may not have the latest write yet."
-        }
-        (_, Failover::SplitBrain) => {
-            "Without epochs there can be two primaries (split brain), and each misses the other’s writes."
-        }
-        (_, Failover::ManualAsync | Failover::Lossy) if settings.acks == 0 => {
-            "Replication is asynchronous, so an acknowledged write is lost if the primary is replaced before a backup has it."
-        }
-        (_, Failover::Lossy) if settings.has_in_sync_set => {
-            "An unclean election can promote a backup that is out of sync, and so is missing acknowledged writes."
-        }
-        (_, Failover::Lossy) => {
-            "Too few backups acknowledge each write, so a failover can promote one that is missing acknowledged writes."
-        }
-        _ => {
-            "The primary serves reads without confirming that it is still the primary, so a replaced one can return stale data."
-        }
-    })
-}
-
-pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
-    vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add, CallKind::Delete]
 }
 
 fn durability(failover: Failover, on_all: bool) -> &'static str {
@@ -274,7 +288,7 @@ fn durability(failover: Failover, on_all: bool) -> &'static str {
 }
 
 fn needs(settings: &Settings, failover: Failover, nodes: u16) -> (Needs, Needs) {
-    let quorum = settings.acks as u16 + 1;
+    let quorum = settings.required_acks() as u16 + 1;
     let majority = nodes / 2 + 1;
     let (reads, writes) = match failover {
         Failover::Manual | Failover::ManualAsync => (Needs::Primary(0), Needs::Primary(quorum - 1)),

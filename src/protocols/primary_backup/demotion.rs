@@ -5,30 +5,25 @@
 //! A replaced primary that keeps serving is no less safe than one that is still cut off, because the backups reject its
 //! epoch in both cases. It only has more time to accept writes that will be lost.
 
-use netsplit_sim::protocol::Context;
-use netsplit_sim::time::Span;
-use netsplit_watch_macro::watched;
-
-use super::about::note;
 use super::disk::Epoch;
-use super::message::Timer;
-use super::{PrimaryBackup, Role};
+use super::{Note, PrimaryBackup, Role, Timer, WithoutMajority};
+use crate::prelude::*;
 use crate::texts;
 
 #[watched]
 impl PrimaryBackup {
     /// Follows this epoch's primary if the epoch is new, unless this node is a primary that is demoted later.
     pub(super) fn on_newer(&mut self, epoch: Epoch, context: &mut Context<'_, Self>) {
-        if !self.settings.epochs || epoch <= self.disk.epoch.get() {
+        if !self.settings.has_epochs() || epoch <= self.disk.epoch.get() {
             return;
         }
-        if self.role != Role::Primary || self.settings.demote_after == Some(Span(0)) {
+        if self.role != Role::Primary || self.settings.demotion_delay() == Some(Span(0)) {
             return self.follow(epoch, context);
         }
         let before = self.leading.replaced_by;
         self.leading.replaced_by = before.max(Some(epoch));
         if before.is_none() {
-            context.note(note::WAS_REPLACED);
+            context.note(Note::WasReplaced);
             self.schedule_demotion(context);
         }
     }
@@ -37,7 +32,7 @@ impl PrimaryBackup {
         if let Some(timer) = self.leading.demotion_timer.take() {
             context.cancel_timer(timer);
         }
-        if let Some(delay) = self.settings.demote_after.filter(|_| self.leading.replaced_by.is_some()) {
+        if let Some(delay) = self.settings.demotion_delay().filter(|_| self.leading.replaced_by.is_some()) {
             self.leading.demotion_timer = Some(context.set_timer(delay, Timer::Demote));
         }
     }
@@ -51,7 +46,9 @@ impl PrimaryBackup {
 
     /// Whether a primary steps down when it loses contact with a majority.
     pub(super) fn checks_majority(&self) -> bool {
-        self.settings.needs_majority && self.settings.automatic && self.settings.epochs
+        self.settings.without_majority == WithoutMajority::StepsDown
+            && self.is_automatic()
+            && self.settings.has_epochs()
     }
 
     pub(super) fn step_down_without_majority(&mut self, context: &mut Context<'_, Self>) {

@@ -1,18 +1,16 @@
 //! The state that survives a crash: the epoch, the log, and a snapshot of the entries before the log.
 
-use netsplit_watch_macro::watched;
 use std::hash::Hash;
 use std::hash::Hasher;
 use std::rc::Rc;
 
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::digest::Digest;
-use netsplit_sim::durable::{Durable, Kept};
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{NodeId, OpId, Version};
+use netsplit_sim::durable::Durable;
 
 use crate::parts::log::Log;
 use crate::parts::state_machine::StateMachine;
+use crate::prelude::*;
 
 /// How many recent entries compaction leaves in the log. A backup that needs older ones gets a snapshot.
 const KEPT: u64 = 64;
@@ -221,7 +219,6 @@ impl Durable for Disk {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_sim::ids::{Key, Value};
 
     fn write(op: u32) -> Option<(OpId, Call)> {
         Some((OpId(op), Call::Write { key: Key(op % 3), value: Value(u64::from(op)) }))

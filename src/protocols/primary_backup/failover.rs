@@ -1,19 +1,14 @@
 //! Failover: how a backup becomes primary, either on an operator's command or because the primary is
 //! suspected. With epochs, this is the view change of Viewstamped Replication.
 
-use netsplit_watch_macro::watched;
-
 use netsplit_sim::collections::ordered::OrderedMap;
-use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::protocol::{Context, Request, TimerId};
-use netsplit_sim::time::Span;
 
-use super::about::note;
 use super::backup::Following;
 use super::disk::Epoch;
-use super::message::{Message, Next, Timer};
-use super::{Flaw, PrimaryBackup, Role};
+use super::message::{Message, Next};
+use super::{Flaw, Note, PrimaryBackup, Role, Timer};
 use crate::parts::detector::Detector;
+use crate::prelude::*;
 use crate::texts;
 
 /// The most requests that a candidate queues.
@@ -66,15 +61,14 @@ impl PrimaryBackup {
     /// Resets the failure detector and the heartbeat timer. Heartbeats are sent only with automatic failover or an
     /// in-sync set.
     pub(super) fn begin_heartbeats(&mut self, context: &mut Context<'_, Self>) {
-        let (rule, heartbeat) = (self.settings.rule, self.settings.heartbeat);
+        let (rule, heartbeat) = (self.settings.detector_rule(), self.settings.heartbeat);
         self.detector = Detector::new(self.nodes, rule, heartbeat, self.now(context));
         self.watch(self.leader(), self.now(context));
         if let Some(timer) = self.heartbeat_timer.take() {
             context.cancel_timer(timer);
         }
         let has_peer = self.nodes > 1 || self.leader().0 >= self.nodes;
-        if (self.settings.automatic || self.settings.has_in_sync_set) && has_peer || self.is_watched_reader()
-        {
+        if (self.is_automatic() || self.settings.in_sync) && has_peer || self.is_watched_reader() {
             self.heartbeat_timer = Some(context.set_timer(heartbeat, Timer::Heartbeat));
         }
     }
@@ -90,7 +84,7 @@ impl PrimaryBackup {
         let promoted_reader = Some(self.leader()).filter(|primary| primary.0 >= self.nodes);
         for node in self.others().chain(promoted_reader) {
             if !self.is_read_replica() && self.detector.look(node, now) {
-                context.note(note::SUSPECTS);
+                context.note(Note::Suspects);
             }
         }
         self.step_down_without_majority(context);
@@ -110,7 +104,7 @@ impl PrimaryBackup {
     }
 
     fn heartbeat(&self) -> Message {
-        if self.settings.epochs && self.has_lost_primary() {
+        if self.settings.has_epochs() && self.has_lost_primary() {
             return Message::NoPrimary { epoch: self.disk.epoch.get(), stands: self.would_lead() };
         }
         Message::Heartbeat {
@@ -128,9 +122,9 @@ impl PrimaryBackup {
         self.stands[from.index()] = stands;
         self.lost_primary[from.index()] = None;
         if self.detector.heard(from, self.now(context)) {
-            context.note(note::TRUSTS);
+            context.note(Note::Trusts);
         }
-        if self.settings.automatic && !self.settings.epochs {
+        if self.is_automatic() && !self.settings.has_epochs() {
             self.consider_failover(context);
         }
     }
@@ -159,7 +153,7 @@ impl PrimaryBackup {
         let epoch = Some(self.disk.epoch.get());
         let agrees =
             |node: &NodeId| self.lost_primary[node.index()] == epoch && !self.detector.suspects(*node);
-        !self.settings.epochs || self.others().filter(agrees).count() as u32 + 1 >= self.majority()
+        !self.settings.has_epochs() || self.others().filter(agrees).count() as u32 + 1 >= self.majority()
     }
 
     /// Whether a node is fit to be primary: it is willing, and this node doesn't suspect it.
@@ -178,8 +172,8 @@ impl PrimaryBackup {
     /// With automatic failover, takes over if this node is the preferred primary. With epochs, a majority
     /// must first have lost the current primary.
     fn consider_failover(&mut self, context: &mut Context<'_, Self>) {
-        let Some(preferred) = self.preferred_primary().filter(|_| self.settings.automatic) else { return };
-        if self.settings.epochs {
+        let Some(preferred) = self.preferred_primary().filter(|_| self.is_automatic()) else { return };
+        if self.settings.has_epochs() {
             if self.has_lost_primary() && preferred == self.me && self.majority_lost_primary() {
                 let heard = self.detector.heard_since(self.leader(), self.following.since);
                 self.become_candidate(
@@ -202,7 +196,7 @@ impl PrimaryBackup {
         }
         self.disk.resigned.set(false);
         context.sync();
-        match (self.settings.epochs, self.settings.automatic) {
+        match (self.settings.has_epochs(), self.is_automatic()) {
             (true, _) => self.become_candidate(texts::NEEDS_VOTES, context),
             // The lowest-numbered fit node is the primary, so the command only makes this node eligible.
             (false, true) => {
@@ -223,7 +217,7 @@ impl PrimaryBackup {
 
     /// Makes this node primary of a new epoch without a vote, so it may lack acknowledged writes.
     pub(super) fn force(&mut self, context: &mut Context<'_, Self>) {
-        if !self.settings.epochs || self.role == Role::Primary {
+        if !self.settings.has_epochs() || self.role == Role::Primary {
             return self.promote(context);
         }
         let number = self.disk.epoch.get().number + 1;
@@ -241,7 +235,7 @@ impl PrimaryBackup {
     }
 
     pub(super) fn on_stand_down(&mut self, from: NodeId, context: &mut Context<'_, Self>) {
-        if !self.settings.epochs && !self.settings.automatic {
+        if !self.settings.has_epochs() && !self.is_automatic() {
             self.follow(Epoch { node: from, ..self.disk.epoch.get() }, context);
         }
     }
@@ -257,7 +251,7 @@ impl PrimaryBackup {
 
     /// Becomes a candidate in a new epoch.
     fn become_candidate(&mut self, why: &'static str, context: &mut Context<'_, Self>) {
-        context.note(note::STANDS);
+        context.note(Note::Stands);
         context.explain(why);
         let number = self.disk.epoch.get().number + 1;
         self.disk.epoch.set(Epoch { number, node: self.me });
@@ -287,10 +281,10 @@ impl PrimaryBackup {
     }
 
     pub(super) fn on_prepare(&mut self, from: NodeId, epoch: Epoch, context: &mut Context<'_, Self>) {
-        if self.settings.epochs && epoch < self.disk.epoch.get() {
+        if self.settings.has_epochs() && epoch < self.disk.epoch.get() {
             context.explain(texts::HAS_NEWER_EPOCH);
         }
-        if !self.settings.epochs || self.rejects_old_epoch(from, epoch, context) {
+        if !self.settings.has_epochs() || self.rejects_old_epoch(from, epoch, context) {
             return;
         }
         // A vote rules out older epochs, so even a primary that is demoted late steps down to give one.
@@ -341,7 +335,7 @@ impl PrimaryBackup {
         next: Next,
         context: &mut Context<'_, Self>,
     ) {
-        if self.settings.epochs && self.is_current(epoch) && self.role == Role::Backup {
+        if self.settings.has_epochs() && self.is_current(epoch) && self.role == Role::Backup {
             self.ship_next(from, next, context);
         }
     }

@@ -5,13 +5,10 @@
 //! replica that the controller might promote. Kafka's source calls these replicas the maximal in-sync set.
 
 use netsplit_sim::collections::node_set::Nodes;
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{Context, Request};
 use netsplit_sim::time::Time;
-use netsplit_watch_macro::watched;
 
-use super::message::Timer;
-use super::{Flaw, PrimaryBackup, Role};
+use super::{Flaw, PrimaryBackup, Role, Timer};
+use crate::prelude::*;
 use crate::supervision::Proposal;
 
 /// A primary's measurements of its backups.
@@ -49,14 +46,14 @@ impl PrimaryBackup {
     }
 
     pub(super) fn has_too_few_in_sync(&self, write: Request) -> bool {
-        self.settings.has_in_sync_set
-            && self.membership.members.len() < self.settings.min_in_sync
+        self.settings.in_sync
+            && self.membership.members.len() < usize::from(self.settings.min_in_sync)
             && self.acks_for(write) > 0
     }
 
     /// A new or restarted primary gives each in-sync backup `max_lag` to respond.
     pub(super) fn reset_lag(&mut self, context: &Context<'_, Self>) {
-        if self.settings.has_in_sync_set {
+        if self.settings.in_sync {
             let (now, keeping_up) = (context.monotonic_clock(), self.in_sync());
             let caught_up_to =
                 (0..self.nodes).map(|node| keeping_up.contains(NodeId(node)).then_some(now)).collect();

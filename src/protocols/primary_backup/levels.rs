@@ -3,11 +3,8 @@
 //! A write's level says how many nodes must have it before its client gets a response. The primary applies its log in order,
 //! so a write at a low level also makes the writes before it visible, while their clients keep waiting.
 
-use netsplit_sim::protocol::{Level, Request};
-use netsplit_watch_macro::watched;
-
-use super::PrimaryBackup;
-use super::about::{BY_CONTROLLER, FAILOVER, IN_SYNC, ReadAt};
+use super::{FailoverMode, PrimaryBackup, ReadAt, Settings};
+use crate::prelude::*;
 
 #[watched]
 impl PrimaryBackup {
@@ -19,7 +16,7 @@ impl PrimaryBackup {
     pub(super) fn acks_for(&self, request: Request) -> usize {
         let acks =
             request.level.of(self.nodes).map_or(self.settings.awaited_acks(), |nodes| usize::from(nodes) - 1);
-        if self.settings.has_in_sync_set { acks.min(1) } else { acks }
+        if self.settings.in_sync { acks.min(1) } else { acks }
     }
 }
 
@@ -31,10 +28,10 @@ fn read_mode(level: Level) -> Option<ReadAt> {
     }
 }
 
-/// See [`crate::profile::AtLevels`]. A level above `acks` adds no guarantee for the run, because the primary still shows a
+/// See [`crate::guarantees::AtLevels`]. A level above `acks` adds no guarantee for the run, because the primary still shows a
 /// write, and finishes a failover, with `acks` backups.
 pub(super) fn at_levels(
-    parameters: &mut [u64],
+    settings: &mut Settings,
     nodes: u16,
     read: Level,
     write: Level,
@@ -45,17 +42,17 @@ pub(super) fn at_levels(
         );
     }
     // A write that waits for no backup has the guarantees of asynchronous replication.
-    if write == Level::One && parameters[IN_SYNC] == 1 {
-        parameters[IN_SYNC] = 0;
+    if write == Level::One && settings.in_sync {
+        settings.in_sync = false;
         // The controller replaces a removed primary even with manual failover, which can lose a session’s writes.
-        let is_manual = parameters[FAILOVER] == 0 && parameters[1] != ReadAt::Session as u64;
-        parameters[FAILOVER] = if is_manual { 0 } else { BY_CONTROLLER };
+        let is_manual = settings.failover == FailoverMode::Manual && settings.reads != ReadAt::Session;
+        settings.failover = if is_manual { FailoverMode::Manual } else { FailoverMode::Controller };
     }
     if let Some(nodes) = write.of(nodes) {
-        parameters[0] = parameters[0].min(u64::from(nodes) - 1);
+        settings.acks = settings.acks.min(nodes - 1);
     }
     if let Some(mode) = read_mode(read) {
-        parameters[1] = mode as u64;
+        settings.reads = mode;
     }
     Ok(())
 }

@@ -1,20 +1,15 @@
 //! Log shipping: how one node makes another's log match its own. A primary ships its log to the backups, and
 //! a voter ships its log to a candidate.
 
-use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
 use netsplit_sim::durable::Durable;
-use netsplit_sim::frame::ReplicaView;
-use netsplit_sim::ids::{Key, NodeId, OpId};
-use netsplit_sim::protocol::Context;
 
-use super::PrimaryBackup;
-use super::about::note;
 use super::disk::{Entry, Snapshot};
 use super::message::{Append, Message, Next};
-use super::retries;
+use super::{Note, PrimaryBackup, retries};
 use crate::parts::state_machine::StateMachine;
+use crate::prelude::*;
 
 /// The most entries in one message.
 const BATCH: u64 = 64;
@@ -130,7 +125,7 @@ impl PrimaryBackup {
         let gone = self.disk.log().from(last + 1).filter_map(|(_, entry)| entry.command);
         let gone: Vec<OpId> = gone.map(|(op, _)| retries::original(op)).collect();
         if !gone.is_empty() {
-            context.note(note::THREW_AWAY);
+            context.note(Note::ThrewAway);
         }
         gone.into_iter().for_each(|op| context.gives_up(op));
         self.disk.truncate(last);
@@ -159,7 +154,7 @@ impl PrimaryBackup {
             return false;
         }
         if self.disk.end() >= at || replaces {
-            context.note(note::THREW_AWAY);
+            context.note(Note::ThrewAway);
         }
         context.gives_up_a_copy();
         let before = keys(&self.machine);
@@ -170,7 +165,7 @@ impl PrimaryBackup {
                 context.visible(cell.0, cell.1);
             }
         }
-        context.note(note::SNAPSHOT);
+        context.note(Note::Snapshot);
         self.following.has_match = true;
         self.following.verified = at;
         true

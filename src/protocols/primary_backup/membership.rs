@@ -6,11 +6,9 @@
 //! A backup that is promoted by force picks its epoch itself, like `CLUSTER FAILOVER TAKEOVER` in Redis. The controller
 //! adopts that epoch when a replica reports it, unless the backup had missed a newer one.
 
-use netsplit_sim::protocol::Context;
-use netsplit_watch_macro::watched;
-
 use super::disk::Epoch;
 use super::{PrimaryBackup, Role};
+use crate::prelude::*;
 use crate::supervision::Proposal;
 use crate::texts;
 
@@ -73,7 +71,7 @@ impl PrimaryBackup {
 
     /// Uses the membership that the controller will decide once it learns of this node's epoch.
     fn assume_membership(&mut self) {
-        let (me, has_in_sync_set) = (self.me, self.settings.has_in_sync_set);
+        let (me, has_in_sync_set) = (self.me, self.settings.in_sync);
         self.membership.members.retain(|node| *node != me && !has_in_sync_set);
         self.membership.members.insert(0, me);
         self.membership.leader_since = self.disk.epoch.get().number;

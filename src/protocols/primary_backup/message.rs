@@ -1,12 +1,13 @@
-//! The messages and timers of primary/backup replication.
+//! The messages of primary/backup replication.
 
 use std::rc::Rc;
 
-use netsplit_sim::ids::Value;
-use netsplit_sim::protocol::{Label, Request};
+use netsplit_sim::observe::caption::Caption;
 
 use super::disk::{Entry, Epoch, Snapshot};
 use super::session::SessionRead;
+use super::{captions, retries};
+use crate::prelude::*;
 
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
@@ -126,57 +127,100 @@ pub enum Next {
     Shorter,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Timer {
-    Resend,
-    Acknowledge,
-    Heartbeat,
-    Ask,
-    Demote,
-    /// Apply the log up to this index.
-    Apply(u64),
-}
-
-pub(super) fn label(message: &Message) -> Label {
-    let plain = |kind| Label { kind, bytes: 40, op: None, version: None };
-    match message {
-        Message::Append(append) => {
-            let op = append.entries.iter().find_map(|entry| entry.command).map(|(op, _)| op);
-            let last = (append.prev + 1..).zip(&append.entries).filter_map(|(index, entry)| {
-                entry.command.map(|(_, call)| (call.key(), entry.version(index)))
-            });
-            let bytes = 40 + 24 * append.entries.len() as u32;
-            Label { kind: 0, bytes, op, version: last.last() }
-        }
-        Message::Ack { .. } => plain(1),
-        Message::Forward { request, .. } | Message::ForwardRead { read: SessionRead { request, .. }, .. } => {
-            Label { bytes: 64, op: Some(request.op), ..plain(2) }
-        }
-        Message::Snapshot { snapshot, .. } => Label { bytes: 40 + snapshot.state.wire_bytes(), ..plain(3) },
-        Message::Heartbeat { .. } => plain(4),
-        Message::Prepare { .. } => plain(5),
-        Message::Promise { .. } => plain(6),
-        Message::Fetch { .. } => plain(7),
-        Message::Stale { .. } => plain(8),
-        Message::Confirm { .. } => plain(9),
-        Message::Confirmed { .. } => plain(10),
-        Message::Hello => plain(11),
-        Message::StandDown => plain(12),
-        Message::NoPrimary { .. } => plain(13),
+kinds! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Kind {
+        /// The primary sends log entries to a backup.
+        Append,
+        /// A backup says how much of the log it has.
+        Ack,
+        /// A node forwards a client's request to the primary.
+        Forward,
+        /// The primary sends its whole state, because it has discarded the log entries that the backup needs.
+        Snapshot,
+        /// The sender is alive.
+        Heartbeat,
+        /// A node wants to take over, and asks for votes.
+        Prepare,
+        /// The sender grants its vote and reports where its log ends. From now on it rejects older epochs.
+        Promise,
+        /// A node that is taking over asks for a more complete log.
+        Fetch,
+        /// The sender rejects a message from an old epoch.
+        Stale,
+        /// Before it serves reads, the primary checks that it is still the primary.
+        Confirm,
+        /// The sender knows of no newer primary.
+        Confirmed,
+        /// A backup with an empty disk asks for the log.
+        Hello,
+        /// The sender was promoted manually, so the receiver must step down.
+        StandDown,
+        /// A heartbeat from a backup that has lost contact with its primary. An election starts once a majority has lost
+        /// contact.
+        NoPrimary,
     }
 }
 
-pub(super) fn forge(message: &mut Message, forged: Value) {
-    match message {
-        Message::Append(append) => {
-            append
-                .entries
-                .iter_mut()
-                .filter_map(|entry| entry.command.as_mut())
-                .for_each(|(_, call)| call.forge(forged));
+impl protocol::Message for Message {
+    type Kind = Kind;
+
+    fn label(&self) -> Label {
+        let plain = |kind: Kind| Label::new(&kind, 40);
+        match self {
+            Self::Append(append) => {
+                let op = append.entries.iter().find_map(|entry| entry.command).map(|(op, _)| op);
+                let last = (append.prev + 1..).zip(&append.entries).filter_map(|(index, entry)| {
+                    entry.command.map(|(_, call)| (call.key(), entry.version(index)))
+                });
+                let bytes = 40 + 24 * append.entries.len() as u32;
+                Label { op, version: last.last(), ..Label::new(&Kind::Append, bytes) }
+            }
+            Self::Ack { .. } => plain(Kind::Ack),
+            Self::Forward { request, .. } | Self::ForwardRead { read: SessionRead { request, .. }, .. } => {
+                Label::new(&Kind::Forward, 64).of(request.op)
+            }
+            Self::Snapshot { snapshot, .. } => Label::new(&Kind::Snapshot, 40 + snapshot.state.wire_bytes()),
+            Self::Heartbeat { .. } => plain(Kind::Heartbeat),
+            Self::Prepare { .. } => plain(Kind::Prepare),
+            Self::Promise { .. } => plain(Kind::Promise),
+            Self::Fetch { .. } => plain(Kind::Fetch),
+            Self::Stale { .. } => plain(Kind::Stale),
+            Self::Confirm { .. } => plain(Kind::Confirm),
+            Self::Confirmed { .. } => plain(Kind::Confirmed),
+            Self::Hello => plain(Kind::Hello),
+            Self::StandDown => plain(Kind::StandDown),
+            Self::NoPrimary { .. } => plain(Kind::NoPrimary),
         }
-        Message::Forward { request, .. } => request.call.forge(forged),
-        Message::Snapshot { snapshot, .. } => Rc::make_mut(snapshot).state.forge(forged),
-        _ => {}
+    }
+
+    fn forge(&mut self, forged: Value) {
+        match self {
+            Self::Append(append) => {
+                append
+                    .entries
+                    .iter_mut()
+                    .filter_map(|entry| entry.command.as_mut())
+                    .for_each(|(_, call)| call.forge(forged));
+            }
+            Self::Forward { request, .. } => request.call.forge(forged),
+            Self::Snapshot { snapshot, .. } => Rc::make_mut(snapshot).state.forge(forged),
+            _ => {}
+        }
+    }
+
+    fn carries(&self, each: &mut dyn FnMut(OpId)) {
+        if let Self::Append(append) = self {
+            let commands = append.entries.iter().filter_map(|entry| entry.command);
+            commands.for_each(|(op, _)| each(retries::original(op)));
+        }
+    }
+
+    fn caption(&self) -> Option<Caption> {
+        captions::caption(self)
+    }
+
+    fn is_forwarded_request(&self) -> bool {
+        matches!(self, Self::Forward { .. } | Self::ForwardRead { .. })
     }
 }

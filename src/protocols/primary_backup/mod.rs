@@ -3,8 +3,8 @@
 //! *Distributed Systems*, 1993, section 8.2), with the epochs of Viewstamped Replication (Oki and Liskov, PODC 1988;
 //! Liskov and Cowling, *Viewstamped Replication Revisited*, 2012), there called views.
 //!
-//! The algorithm is in this file and in `primary_backup/`: `primary.rs`, `backup.rs`, `log_shipping.rs`,
-//! `failover.rs`, `demotion.rs`, `key_locks.rs`, `session.rs` and `levels.rs`. Its messages are in `message.rs`, and its durable state is in `disk.rs`.
+//! The algorithm is in this file and in `primary.rs`, `backup.rs`, `log_shipping.rs`, `failover.rs`, `demotion.rs`,
+//! `key_locks.rs`, `session.rs` and `levels.rs`. Its messages are in `message.rs`, and its durable state is in `disk.rs`.
 //!
 //! One node, at first n1, is the **primary**. It alone accepts writes, gives each the next index of its **log**,
 //! makes it durable, and sends it to the **backups**. When `acks` of them have acknowledged an entry, and every entry
@@ -93,38 +93,32 @@ mod read_replicas;
 mod readiness;
 mod retries;
 mod session;
+mod settings;
 mod view;
 
-use netsplit_watch_macro::watched;
-
-use netsplit_sim::collections::node_set::Nodes;
-use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, OpId, Value};
-use netsplit_sim::observe::caption::{Caption, Lane};
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{
-    About, Answer, Context, HealthCheck, Joining, Label, Level, MemberChange, NextStep, Protocol, Readiness,
-    Request, TimerId,
-};
+use netsplit_sim::layout::Routing;
+use netsplit_sim::protocol::Joining;
 use netsplit_sim::sharding::Membership;
 use netsplit_sim::time::Time;
 
 use crate::parts::detector::Detector;
 use crate::parts::state_machine::{NO_SETS, StateMachine};
+use crate::prelude::*;
 use crate::supervision::Proposal;
 
-use about::{ReadAt, Settings};
 use backup::Following;
-use disk::{Disk, Epoch};
+use disk::Epoch;
 use failover::Takeover;
-use message::{Message, Timer};
 use primary::Leading;
 use session::SessionRead;
 
-pub use about::{command, note};
-pub use contract::{calls, contract};
+pub use about::{Command, Note, Refusal, Timer};
+pub use disk::Disk;
 pub use flaws::Flaw;
+pub use message::{Kind, Message};
+pub use settings::{
+    AckAfter, Demotion, DetectorKind, Epochs, FailoverMode, ReadAt, Settings, WithoutMajority,
+};
 
 #[derive(Clone)]
 pub struct PrimaryBackup {
@@ -181,6 +175,10 @@ impl PrimaryBackup {
         u32::from(self.nodes) / 2 + 1
     }
 
+    fn has_wall_clock_timers(&self) -> bool {
+        self.settings.flaw == Flaw::WallClockTimers
+    }
+
     /// The clock that the failure detector uses.
     fn now(&self, context: &Context<'_, Self>) -> Time {
         if self.has_wall_clock_timers() { context.clock() } else { context.monotonic_clock() }
@@ -199,7 +197,7 @@ impl PrimaryBackup {
             Role::Candidate => self.takeover.hold(request),
             // No primary is known, so the client has to ask again later.
             Role::Backup if self.leader() == self.me || hops > self.nodes => {}
-            Role::Backup if self.settings.redirects => {
+            Role::Backup if self.settings.routing == Routing::Redirect => {
                 context.reply(request, Answer::Redirect(self.leader()));
             }
             Role::Backup => {
@@ -207,22 +205,59 @@ impl PrimaryBackup {
             }
         }
     }
+
+    fn configure(&mut self, settings: &Settings, context: &mut Context<'_, Self>) {
+        let (before, was_automatic, now) = (self.settings, self.is_automatic(), self.now(context));
+        self.settings = *settings;
+        if (before.reads == ReadAt::Session) != (self.settings.reads == ReadAt::Session) {
+            self.disk.has_switched_sessions.set(true);
+        }
+        let same_detector = (before.detector_rule(), before.heartbeat, was_automatic)
+            == (self.settings.detector_rule(), self.settings.heartbeat, self.is_automatic());
+        // Switching the flaw `wall-clock-timers` can give the detector a clock with a different reading.
+        let starts_heartbeats = self.is_watched_reader() && self.heartbeat_timer.is_none();
+        if !same_detector || starts_heartbeats || now != self.now(context) {
+            self.begin_heartbeats(context);
+        }
+        if before.demotion_delay() != self.settings.demotion_delay() {
+            self.schedule_demotion(context);
+        }
+        if self.role == Role::Primary {
+            self.commit(context);
+            self.reread(context);
+            self.arm_resend_timer(context);
+        }
+    }
+
+    fn obey_operator(&mut self, command: Command, context: &mut Context<'_, Self>) {
+        match command {
+            _ if self.is_read_replica() => self.command_read_replica(command, context),
+            Command::Promote | Command::Force if self.settings.is_supervised() => {
+                self.ask_to_lead(command == Command::Force, context);
+            }
+            Command::Promote => self.promote(context),
+            Command::Demote => self.demote(context),
+            Command::Force => self.force(context),
+        }
+    }
 }
 
 #[watched]
 impl Protocol for PrimaryBackup {
+    type Settings = Settings;
     type Message = Message;
     type Timer = Timer;
-    type Stable = Disk;
+    type Note = Note;
+    type Command = Command;
+    type Disk = Disk;
 
-    const JOINING: Joining = Joining::ReadReplicas;
+    const NAME: Name = about::NAME;
+    const ABILITIES: Abilities<Self> =
+        Abilities { joining: Joining::ReadReplicas, next_step: read_replicas::next_step, ..Abilities::NONE };
+    const DRAWING: Drawing<Self> =
+        Drawing { inspect: Self::inspect, lane: captions::lane, leaderless: diagnosis::why, ..Drawing::NONE };
 
-    fn about() -> About {
-        about::about()
-    }
-
-    fn boot(me: NodeId, nodes: u16, parameters: &[u64], mut disk: Disk) -> Self {
-        let settings = Self::settings_of(me, nodes, parameters);
+    fn boot(me: NodeId, nodes: u16, settings: &Settings, mut disk: Disk) -> Self {
         if settings.flaw == Flaw::ForgetsItsEpoch {
             disk.epoch.set(Epoch::default());
         }
@@ -236,14 +271,14 @@ impl Protocol for PrimaryBackup {
             following: Following::default(),
             takeover: Takeover::default(),
             session_reads: Vec::new(),
-            detector: Detector::new(nodes, settings.rule, settings.heartbeat, Time::ZERO),
+            detector: Detector::new(nodes, settings.detector_rule(), settings.heartbeat, Time::ZERO),
             stands: vec![true; usize::from(nodes)],
             lost_primary: vec![None; usize::from(nodes)],
             heartbeat_timer: None,
             membership: Membership::first(nodes),
             proposal: None,
             is_forced: false,
-            settings,
+            settings: *settings,
             disk,
         };
         replica.watch(replica.leader(), Time::ZERO);
@@ -254,7 +289,7 @@ impl Protocol for PrimaryBackup {
         replica
     }
 
-    fn stable(&mut self) -> &mut Disk {
+    fn disk(&mut self) -> &mut Disk {
         &mut self.disk
     }
 
@@ -262,8 +297,8 @@ impl Protocol for PrimaryBackup {
         self.begin_heartbeats(context);
         if self.role == Role::Primary {
             self.resume_leading(context);
-        } else if self.settings.epochs
-            && !self.settings.is_supervised
+        } else if self.settings.has_epochs()
+            && !self.settings.is_supervised()
             && !self.is_read_replica()
             && self.leader() == self.me
             && !self.disk.resigned.get()
@@ -273,7 +308,7 @@ impl Protocol for PrimaryBackup {
         } else {
             self.look_for_primary(context);
         }
-        if self.settings.is_supervised {
+        if self.settings.is_supervised() {
             self.obey_controller(context);
         }
     }
@@ -322,7 +357,7 @@ impl Protocol for PrimaryBackup {
         match timer {
             Timer::Resend => self.resend(context),
             Timer::Acknowledge => self.acknowledge(context),
-            Timer::Heartbeat if self.settings.has_in_sync_set => self.check_lag(context),
+            Timer::Heartbeat if self.settings.in_sync => self.check_lag(context),
             Timer::Heartbeat => self.on_heartbeat_timer(context),
             Timer::Ask => self.ask_again(context),
             Timer::Demote => self.finish_demotion(context),
@@ -330,124 +365,34 @@ impl Protocol for PrimaryBackup {
         }
     }
 
-    fn on_configure(&mut self, parameters: &[u64], context: &mut Context<'_, Self>) {
-        let (before, now) = (self.settings, self.now(context));
-        self.settings = Self::settings_of(self.me, self.nodes, parameters);
-        if (before.reads == ReadAt::Session) != (self.settings.reads == ReadAt::Session) {
-            self.disk.has_switched_sessions.set(true);
+    fn on_order(&mut self, order: Order<'_, Self>, context: &mut Context<'_, Self>) {
+        match order {
+            Order::Configure(settings) => self.configure(settings, context),
+            Order::Command(command, _) => self.obey_operator(command, context),
+            Order::Reshape(..) => {}
         }
-        let same_detector = (before.rule, before.heartbeat, before.automatic)
-            == (self.settings.rule, self.settings.heartbeat, self.settings.automatic);
-        // Switching the flaw `wall-clock-timers` can give the detector a clock with a different reading.
-        let starts_heartbeats = self.is_watched_reader() && self.heartbeat_timer.is_none();
-        if !same_detector || starts_heartbeats || now != self.now(context) {
-            self.begin_heartbeats(context);
-        }
-        if before.demote_after != self.settings.demote_after {
-            self.schedule_demotion(context);
-        }
-        if self.role == Role::Primary {
-            self.commit(context);
-            self.reread(context);
-            self.arm_resend_timer(context);
-        }
-    }
-
-    fn on_command(&mut self, command: u8, _target: Option<NodeId>, context: &mut Context<'_, Self>) {
-        match command {
-            _ if self.is_read_replica() => self.command_read_replica(command, context),
-            about::command::PROMOTE | about::command::FORCE if self.settings.is_supervised => {
-                self.ask_to_lead(command == about::command::FORCE, context);
-            }
-            about::command::PROMOTE => self.promote(context),
-            about::command::DEMOTE => self.demote(context),
-            about::command::FORCE => self.force(context),
-            _ => {}
-        }
-    }
-
-    fn forwards(&self, call: Call, level: Level) -> bool {
-        self.role == Role::Backup
-            && !(matches!(call, Call::Read { .. }) && self.read_mode(level).allows_backups())
-    }
-
-    fn is_forwarded_request(message: &Message) -> bool {
-        matches!(message, Message::Forward { .. } | Message::ForwardRead { .. })
-    }
-
-    fn next_step(replicas: &[Option<&Self>], change: MemberChange, _settled: Nodes) -> NextStep {
-        read_replicas::next_step(replicas, change)
     }
 
     fn readiness(&self, check: &HealthCheck) -> Readiness {
         self.readiness_in_role(check)
     }
 
-    fn forge(message: &mut Message, value: Value) {
-        message::forge(message, value);
-    }
-
-    fn carries(message: &Message, each: &mut dyn FnMut(OpId)) {
-        if let Message::Append(append) = message {
-            let commands = append.entries.iter().filter_map(|entry| entry.command);
-            commands.for_each(|(op, _)| each(retries::original(op)));
-        }
-    }
-
-    fn label(message: &Message) -> Label {
-        message::label(message)
-    }
-
-    fn caption(message: &Message) -> Option<Caption> {
-        captions::caption(message)
-    }
-
-    fn lane(&self, _key: Key) -> Lane {
-        let primary = self.leader();
-        let suspects = self.role == Role::Backup && self.detector.suspects(primary);
-        Lane { caption: suspects.then(|| captions::suspects(primary)), ..Lane::default() }
-    }
-
-    fn timer_label(timer: Timer) -> u8 {
-        match timer {
-            Timer::Resend => 0,
-            Timer::Acknowledge => 1,
-            Timer::Heartbeat => 2,
-            Timer::Ask => 3,
-            Timer::Demote => 4,
-            Timer::Apply(_) => 5,
-        }
-    }
-
     fn view(&self, view: &mut ReplicaView) {
         self.show(view);
     }
 
-    fn inspect(&self, inspection: &mut Inspection) {
-        self.fill_inspection(inspection);
-    }
-
-    fn leaderless(nodes: &[Option<&Self>], carries: &dyn Fn(NodeId, NodeId) -> bool) -> Option<Leaderless> {
-        diagnosis::why(nodes, carries)
-    }
-
-    fn keeps(&self, written: &Written) -> bool {
+    fn keeps(&self, written: &Written, place: Place) -> bool {
+        if place == Place::Memory {
+            // A repeated request that is waiting may still be carried out.
+            return self.takeover.holds(written.op)
+                || self.leading.is_locked_out(written.op)
+                || self.following.has_early(written.op);
+        }
         // A compare-and-set can fail at first, and succeed when the flaw `applies-retries` executes it again.
         let ids = retries::ids(written.op);
         let is_it = |(_, entry): (u64, &disk::Entry)| entry.command.is_some_and(|(op, _)| ids.contains(&op));
         ids.iter().any(|op| self.machine.past().contains(*op))
             || self.disk.log().from(self.applied + 1).any(is_it)
-    }
-
-    /// A repeated request that is waiting may still be carried out.
-    fn remembers(&self, written: &Written) -> bool {
-        self.takeover.holds(written.op)
-            || self.leading.is_locked_out(written.op)
-            || self.following.has_early(written.op)
-    }
-
-    fn has_wall_clock_timers(&self) -> bool {
-        self.settings.flaw == Flaw::WallClockTimers
     }
 
     fn footprint(&self) -> usize {

@@ -21,26 +21,22 @@
 //! member is down, the usual failover applies.
 
 use netsplit_sim::collections::node_set::Nodes;
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Context;
 use netsplit_sim::sharding::Membership;
 
-use super::about::Settings;
 use super::disk::{Disk, Epoch};
-use super::{PrimaryBackup, Role, retries};
+use super::{PrimaryBackup, Role, Settings, retries};
 use crate::parts::pieces::Piece;
 use crate::portable::{Parcels, Part, Portable};
+use crate::prelude::*;
 use crate::supervision::{Proposal, Rule, Standing, Supervision};
 
 impl Portable for PrimaryBackup {
     type Parcel = Piece;
 
-    fn sealed_by(parameters: &[u64], members: u16) -> u16 {
-        let settings = Settings::new(parameters);
+    fn sealed_by(settings: &Settings, members: u16) -> u16 {
         // Without confirmation a single node may answer reads on its own.
         if settings.confirms_reads(settings.reads) {
-            let acks = u16::try_from(settings.acks).unwrap_or(u16::MAX);
+            let acks = u16::try_from(settings.required_acks()).unwrap_or(u16::MAX);
             members.saturating_sub(acks).max(members / 2 + 1)
         } else {
             members
@@ -58,7 +54,7 @@ impl Portable for PrimaryBackup {
 
     fn rank(&self) -> (u64, u64) {
         let end = self.disk.end();
-        if self.settings.epochs {
+        if self.settings.has_epochs() {
             // The node id breaks the tie between two epochs with the same number.
             let Epoch { number, node } = self.disk.last_epoch();
             return (number << 16 | u64::from(node.0), end);
@@ -74,7 +70,7 @@ impl Portable for PrimaryBackup {
     fn unpack(
         _me: NodeId,
         _members: u16,
-        _parameters: &[u64],
+        _settings: &Settings,
         _generation: u32,
         parcels: &Parcels<Self>,
     ) -> Disk {
@@ -90,35 +86,37 @@ impl Portable for PrimaryBackup {
         self.role == Role::Primary
     }
 
+    fn forwards(&self, call: Call, level: Level) -> bool {
+        self.role == Role::Backup
+            && !(matches!(call, Call::Read { .. }) && self.read_mode(level).allows_backups())
+    }
+
     fn completes(&self, call: Call, reached: Nodes) -> bool {
         let commits = self.leads()
-            && if self.settings.has_in_sync_set {
+            && if self.settings.in_sync {
                 self.is_confirmed_by(reached)
                     && (matches!(call, Call::Read { .. })
-                        || self.membership.members.len() >= self.settings.min_in_sync)
+                        || self.membership.members.len() >= usize::from(self.settings.min_in_sync))
             } else {
                 reached.count() as usize > self.settings.awaited_acks()
             };
         match call {
             Call::Read { .. } if self.settings.reads.allows_backups() => true,
             Call::Read { .. } => {
-                let is_confirmed =
-                    !self.settings.confirms_reads(self.settings.reads) || self.is_confirmed_by(reached);
+                let is_confirmed = !self.confirms_reads(self.settings.reads) || self.is_confirmed_by(reached);
                 is_confirmed && (commits || self.leads() && self.has_committed_inherited_log())
             }
             _ => commits,
         }
     }
 
-    fn supervision(parameters: &[u64]) -> Option<Supervision> {
-        let settings = Settings::new(parameters);
-        let in_sync =
-            Rule::InSync { allows_unclean: settings.allows_unclean_election && settings.fails_over };
-        settings.is_supervised.then_some(Supervision {
-            rule: if settings.has_in_sync_set { in_sync } else { Rule::AnyBackup },
+    fn supervision(settings: &Settings) -> Option<Supervision> {
+        let in_sync = Rule::InSync { allows_unclean: settings.unclean_election && settings.fails_over() };
+        settings.is_supervised().then_some(Supervision {
+            rule: if settings.in_sync { in_sync } else { Rule::AnyBackup },
             heartbeat: settings.heartbeat,
             timeout: settings.suspect_after,
-            is_automatic: settings.fails_over,
+            is_automatic: settings.fails_over(),
         })
     }
 

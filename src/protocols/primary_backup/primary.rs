@@ -1,18 +1,13 @@
 //! The primary: it appends writes to its log, commits them, serves reads and resends entries to lagging
 //! backups.
 
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, OpId};
-use netsplit_sim::protocol::{Answer, Context, Level, Request, TimerId};
-use netsplit_watch_macro::watched;
+use netsplit_sim::collections::node_set::Nodes;
 
-use super::about::{ReadAt, note};
 use super::disk::Epoch;
 use super::in_sync::Lag;
-use super::message::{Message, Next, Timer};
-use super::{Flaw, PrimaryBackup, Role, retries};
-use crate::texts;
-use netsplit_sim::collections::node_set::Nodes;
+use super::message::{Message, Next};
+use super::{Flaw, Note, PrimaryBackup, ReadAt, Refusal, Role, Timer, retries};
+use crate::prelude::*;
 
 /// A primary's state. A crash loses it.
 #[derive(Clone, Default)]
@@ -101,7 +96,7 @@ impl PrimaryBackup {
     pub(super) fn was_primary(&self) -> bool {
         let epoch = self.disk.epoch.get();
         // An entry from its own epoch proves that it won the election. The first epoch has no election.
-        let won = !self.settings.epochs || epoch == Epoch::default() || self.disk.last_epoch() == epoch;
+        let won = !self.settings.has_epochs() || epoch == Epoch::default() || self.disk.last_epoch() == epoch;
         epoch.node == self.me && won && !self.disk.resigned.get()
     }
 
@@ -128,7 +123,7 @@ impl PrimaryBackup {
     pub(super) fn become_primary(&mut self, context: &mut Context<'_, Self>) {
         let held = self.stop_campaigning(context);
         self.role = Role::Primary;
-        context.note(note::LEADS);
+        context.note(Note::Leads);
         self.disk.resigned.set(false);
         let found = self.disk.end();
         let barrier = self.disk.append(None);
@@ -179,7 +174,7 @@ impl PrimaryBackup {
         let index = match known {
             Some(index) => index,
             None if self.has_too_few_in_sync(request) => {
-                return context.reply(request, Answer::RefusedAttempt(texts::TOO_FEW_IN_SYNC));
+                return context.reply(request, Answer::RefusedAttempt(Reason::TooFewInSync));
             }
             None if self.is_locked(request.call.key()) => return self.wait_for_lock(request, context),
             None => self.write(op, request, context),
@@ -197,7 +192,7 @@ impl PrimaryBackup {
         for backup in self.log_receivers(context) {
             // A backup that is catching up gets this entry in a later batch.
             if self.leading.peers[backup.index()].sent + 1 == index {
-                let answer = self.settings.acks > 0 || self.acks_for(request) > 0;
+                let answer = self.settings.required_acks() > 0 || self.acks_for(request) > 0;
                 self.leading.peers[backup.index()].sent = self.ship(backup, index - 1, answer, context);
             }
         }
@@ -266,7 +261,7 @@ impl PrimaryBackup {
                 index <= committed && (self.is_commit_enough(request) || self.is_replicated(index, request));
             if is_done && let Some(answer) = self.machine.answer(op) {
                 let is_weak = self.has_too_few_in_sync(request);
-                let answer = if is_weak { Answer::Unknown(texts::SET_SHRANK) } else { answer };
+                let answer = if is_weak { Answer::Unknown(Refusal::SetShrank.reason()) } else { answer };
                 self.reply_as_primary(request, answer, context);
             }
             !is_done
@@ -299,7 +294,7 @@ impl PrimaryBackup {
         matched.sort_unstable_by(|a, b| b.cmp(a));
         let index = match acks.min(matched.len()) {
             0 => self.disk.end(),
-            _ if self.settings.has_in_sync_set => match self.awaited() {
+            _ if self.settings.in_sync => match self.awaited() {
                 Some(backups) => backups.iter().map(of).fold(self.disk.end(), u64::min),
                 None => 0,
             },
@@ -310,7 +305,7 @@ impl PrimaryBackup {
             .disk
             .epoch_at(index)
             .map_or(index >= self.leading.barrier, |epoch| epoch == self.disk.epoch.get());
-        if is_own || !self.settings.epochs { index } else { 0 }
+        if is_own || !self.settings.has_epochs() { index } else { 0 }
     }
 
     // Reads.
@@ -323,7 +318,7 @@ impl PrimaryBackup {
         };
         if !self.has_committed_inherited_log() {
             self.leading.reads.held.push(request);
-        } else if !self.settings.confirms_reads(mode) {
+        } else if !self.confirms_reads(mode) {
             self.reply_as_primary(request, self.machine.read(request.call.key()), context);
         } else if self.leading.reads.asking.is_empty() {
             self.leading.reads.asking.push(request);
@@ -390,7 +385,7 @@ impl PrimaryBackup {
 
     /// Whether a new primary would need at least one of these nodes.
     pub(super) fn is_confirmed_by(&self, nodes: Nodes) -> bool {
-        if self.settings.has_in_sync_set {
+        if self.settings.in_sync {
             self.awaited().is_some_and(|backups| backups.iter().all(|backup| nodes.contains(backup)))
         } else {
             nodes.count() >= self.majority()

@@ -1,27 +1,29 @@
 //! How the lab and the command line present primary-backup replication.
 
+use super::{FailoverMode, Kind, Note, ReadAt};
 use crate::profile::alternatives::{Aim, offer};
 use crate::profile::recovery::{Mechanism, MessageRole, NoteRole, Recovery};
 use crate::profile::{Coordinator, CostValue, Counted, Offered, Preset, PresetValue, Profile, WriteCost};
+use crate::sharded;
 
 const OFF: PresetValue = PresetValue::Exactly(0);
 const ONE: PresetValue = PresetValue::Exactly(1);
-const SESSION: PresetValue = PresetValue::Exactly(3);
+const SESSION: PresetValue = PresetValue::Exactly(ReadAt::Session as u64);
 
 const RECOVERY: Recovery = Recovery {
     messages: &[
-        ("Prepare", MessageRole::VoteRequest),
-        ("Promise", MessageRole::Vote),
-        ("Stale", MessageRole::Vote),
-        ("Append", MessageRole::Repair(Mechanism::Log)),
-        ("Snapshot", MessageRole::Repair(Mechanism::Snapshot)),
+        (Kind::Prepare.name(), MessageRole::VoteRequest),
+        (Kind::Promise.name(), MessageRole::Vote),
+        (Kind::Stale.name(), MessageRole::Vote),
+        (Kind::Append.name(), MessageRole::Repair(Mechanism::Log)),
+        (Kind::Snapshot.name(), MessageRole::Repair(Mechanism::Snapshot)),
     ],
     notes: &[
-        ("suspects a node", NoteRole::Suspected),
-        ("wants to take over", NoteRole::BecameCandidate),
-        ("became primary", NoteRole::TookOver),
-        ("stepped down", NoteRole::SteppedDown),
-        ("dropped a replica", NoteRole::DroppedReplica),
+        (Note::Suspects.name(), NoteRole::Suspected),
+        (Note::Stands.name(), NoteRole::BecameCandidate),
+        (Note::Leads.name(), NoteRole::TookOver),
+        (Note::SteppedDown.name(), NoteRole::SteppedDown),
+        (sharded::Note::Dropped.name(), NoteRole::DroppedReplica),
     ],
     silence: &["heartbeat", "suspect_after"],
     has_log: true,
@@ -47,12 +49,13 @@ pub(crate) static PROFILE: Profile = Profile {
             phrase: "asynchronous with failover",
             explanation: "A controller replaces a failed primary, so unreplicated writes can be lost.",
             system: "Redis Cluster",
-            settings: &[("acks", OFF), ("failover", PresetValue::Exactly(super::about::BY_CONTROLLER))],
+            settings: &[("acks", OFF), ("failover", PresetValue::Exactly(FailoverMode::Controller as u64))],
             offered: Offered::Never,
             ..Preset::DEFAULT
         },
         Preset {
             id: "synchronous",
+            comparison_rank: Some(10),
             phrase: "synchronous replication",
             explanation: "The primary waits for every backup before it acknowledges a write.",
             system: "PostgreSQL, all standbys synchronous",
@@ -69,6 +72,7 @@ pub(crate) static PROFILE: Profile = Profile {
         },
         Preset {
             id: "read-replicas",
+            comparison_rank: Some(60),
             phrase: "asynchronous with read replicas",
             explanation: "Eventually consistent: backups serve reads too, so reads can be stale.",
             system: "PostgreSQL with hot standbys",
@@ -95,6 +99,7 @@ pub(crate) static PROFILE: Profile = Profile {
         // A single backup has no majority for a failover.
         Preset {
             id: "failover",
+            comparison_rank: Some(50),
             phrase: "asynchronous with failover",
             explanation: "A backup replaces a failed primary automatically, so unreplicated writes can be lost.",
             system: "Redis with Sentinel",
@@ -108,6 +113,7 @@ pub(crate) static PROFILE: Profile = Profile {
         // With a single backup, this would be synchronous replication.
         Preset {
             id: "semisynchronous",
+            comparison_rank: Some(20),
             phrase: "semisynchronous replication",
             explanation: "The primary waits for one backup, whichever is fastest.",
             system: "MySQL, semisynchronous without its timeout",
@@ -175,13 +181,12 @@ pub(crate) static PROFILE: Profile = Profile {
         "unclean_election",
     ],
     controller_choices: &[("failover", "controller"), ("in_sync", "on")],
+    session_choices: &[("reads", "session")],
     scaled_timeouts: &[("suspect_after", 8), ("heartbeat", 2), ("resend", 4)],
     coordinator: Coordinator::Primary,
-    election_notes: Some(["wants to take over", "became primary"]),
-    why_not_guaranteed: super::contract::why_not_guaranteed,
-    at_levels: Some(super::levels::at_levels),
+    election_notes: Some([Note::Stands.name(), Note::Leads.name()]),
     flaws: super::Flaw::ALL,
-    replication_messages: &["Append", "Snapshot"],
+    replication_messages: &[Kind::Append.name(), Kind::Snapshot.name()],
     alternatives: &[
         offer(
             Aim::FreshRead,

@@ -6,17 +6,19 @@
 //! it sends heartbeats, so that the voters can replace it, but it doesn't watch them or confirm its reads.
 
 use netsplit_sim::collections::node_set::Nodes;
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{Context, MemberChange, NextStep};
+use netsplit_sim::protocol::{MemberChange, NextStep};
 use netsplit_sim::time::Time;
-use netsplit_watch_macro::watched;
 
-use super::about::{Settings, command};
 use super::primary::Peer;
-use super::{PrimaryBackup, Role};
+use super::{Command, PrimaryBackup, ReadAt, Role};
+use crate::prelude::*;
 use crate::texts;
 
-pub(super) fn next_step(replicas: &[Option<&PrimaryBackup>], change: MemberChange) -> NextStep {
+pub(super) fn next_step(
+    replicas: &[Option<&PrimaryBackup>],
+    change: MemberChange,
+    _settled: Nodes,
+) -> NextStep {
     let reader = replicas[change.node.index()];
     let is_primary = reader.is_some_and(|reader| reader.role == Role::Primary);
     if !change.is_join {
@@ -46,15 +48,15 @@ impl PrimaryBackup {
         self.applied >= self.following.first_copy.unwrap_or(u64::MAX).min(self.disk.end())
     }
 
-    pub(super) fn command_read_replica(&mut self, command: u8, context: &mut Context<'_, Self>) {
+    pub(super) fn command_read_replica(&mut self, command: Command, context: &mut Context<'_, Self>) {
         match command {
-            command::DEMOTE if self.role == Role::Primary => self.demote(context),
-            command::DEMOTE => context.explain(texts::IS_NOT_PRIMARY),
+            Command::Demote if self.role == Role::Primary => self.demote(context),
+            Command::Demote => context.explain(texts::IS_NOT_PRIMARY),
             _ if self.role == Role::Primary => context.explain(texts::IS_PRIMARY),
-            command::FORCE if self.settings.fails_over && !self.settings.epochs => {
+            Command::Force if self.settings.fails_over() && !self.settings.has_epochs() => {
                 context.explain(texts::LOWEST_LEADS);
             }
-            command::FORCE => {
+            Command::Force => {
                 self.force(context);
                 self.begin_heartbeats(context);
             }
@@ -64,7 +66,7 @@ impl PrimaryBackup {
 
     /// Whether this is a promoted read replica whose heartbeats the voters expect.
     pub(super) fn is_watched_reader(&self) -> bool {
-        self.is_read_replica() && self.role == Role::Primary && self.settings.fails_over
+        self.is_read_replica() && self.role == Role::Primary && self.settings.fails_over()
     }
 
     /// Makes room in the failure detector for a read replica that has become primary.
@@ -80,10 +82,14 @@ impl PrimaryBackup {
         context.roster().added.without(self.me)
     }
 
-    /// A read replica never starts a failover.
-    pub(super) fn settings_of(me: NodeId, voters: u16, parameters: &[u64]) -> Settings {
-        let settings = Settings::new(parameters);
-        Settings { automatic: settings.automatic && me.0 < voters, ..settings }
+    /// Whether this node takes part in automatic failover. A read replica never does.
+    pub(super) fn is_automatic(&self) -> bool {
+        self.settings.is_automatic() && !self.is_read_replica()
+    }
+
+    /// A promoted read replica doesn't ask the voters to confirm its reads.
+    pub(super) fn confirms_reads(&self, mode: ReadAt) -> bool {
+        self.settings.confirms_reads(mode) && (self.settings.in_sync || !self.is_read_replica())
     }
 
     /// The backups and the read replicas. The primary starts to track any new one.

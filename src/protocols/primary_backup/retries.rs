@@ -1,9 +1,7 @@
 //! The flaw `applies-retries` marks a retry's id in the log, so that every replica executes it again.
 
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{OpId, Version};
-
 use crate::parts::state_machine::StateMachine;
+use crate::prelude::*;
 
 /// The entry skips the check for duplicates.
 const UNCHECKED: u32 = 1 << 30;

@@ -8,14 +8,12 @@
 //! the client looking for another. The paper's servers never discard a write, but a failover can. The new primary then serves
 //! the read without that write, because waiting for it would block the client forever.
 
-use netsplit_sim::ids::Version;
-use netsplit_sim::protocol::{Answer, Context, LogPosition, Request, SessionToken};
-use netsplit_watch_macro::watched;
+use netsplit_sim::protocol::{LogPosition, SessionToken};
 
-use super::about::ReadAt;
 use super::disk::{Entry, Epoch};
 use super::message::Message;
-use super::{PrimaryBackup, Role};
+use super::{PrimaryBackup, ReadAt, Role};
+use crate::prelude::*;
 use crate::texts;
 
 /// The most reads that wait for a node to catch up. Beyond that, the oldest is dropped.
@@ -75,7 +73,9 @@ impl PrimaryBackup {
     /// wiped disk, or a failover without epochs.
     fn has_lost(&self, position: LogPosition) -> bool {
         let end = self.position_at(self.disk.end());
-        self.role == Role::Primary && position > end && (position.epoch == end.epoch || !self.settings.epochs)
+        self.role == Role::Primary
+            && position > end
+            && (position.epoch == end.epoch || !self.settings.has_epochs())
     }
 
     /// Sends the primary's response, with its position if clients keep one. A retried write's own position wouldn't do: it can be
@@ -99,7 +99,7 @@ impl PrimaryBackup {
 
     fn position(&self, epoch: Epoch, index: u64) -> LogPosition {
         // With epochs off, the node's id doesn't say which primary came later.
-        let node = if self.settings.epochs { epoch.node.0 } else { 0 };
+        let node = if self.settings.has_epochs() { epoch.node.0 } else { 0 };
         LogPosition::new(epoch.number << 16 | u64::from(node), index)
     }
 }

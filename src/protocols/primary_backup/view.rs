@@ -1,12 +1,11 @@
 //! The state that the Node state panel shows.
 
-use netsplit_sim::frame::{
-    Ballot, Column, EntryView, Fact, Inspection, LOG_SHOWN, LogView, ReplicaView, Shape, TableView,
-};
-use netsplit_sim::ids::{Endpoint, NodeId};
+use netsplit_sim::frame::{Ballot, Column, EntryView, Fact, LOG_SHOWN, LogView, Shape, TableView};
+use netsplit_sim::ids::Endpoint;
 
 use super::{PrimaryBackup, Role};
 use crate::describe::call as described;
+use crate::prelude::*;
 
 impl PrimaryBackup {
     pub(super) fn show(&self, view: &mut ReplicaView) {
@@ -17,11 +16,12 @@ impl PrimaryBackup {
             Role::Primary => "primary",
         };
         view.leads = self.role == Role::Primary;
-        view.term = self.settings.epochs.then(|| self.disk.epoch.get().number);
+        view.term = self.settings.has_epochs().then(|| self.disk.epoch.get().number);
         view.is_epoch = true;
+        view.has_wall_clock_timers = self.has_wall_clock_timers();
         let is_candidate = self.role == Role::Candidate;
-        view.ballot = (is_candidate || self.settings.automatic).then(|| Ballot {
-            voted_for: self.settings.epochs.then(|| self.leader()),
+        view.ballot = (is_candidate || self.is_automatic()).then(|| Ballot {
+            voted_for: self.settings.has_epochs().then(|| self.leader()),
             votes: is_candidate.then(|| (self.takeover.votes.len() as u32, self.majority())),
             // The failure detector has no timer of its own.
             timer: None,
@@ -30,7 +30,7 @@ impl PrimaryBackup {
         if view.leads {
             view.non_members.clone_from(&self.membership.removed);
         }
-        if self.settings.has_in_sync_set {
+        if self.settings.in_sync {
             view.summary = vec![self.in_sync_column()];
         }
         self.machine.view(view);
@@ -54,9 +54,9 @@ impl PrimaryBackup {
         )
     }
 
-    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
+    pub(super) fn inspect(&self, inspection: &mut Inspection) {
         let fields = &mut inspection.fields;
-        if self.settings.epochs {
+        if self.settings.has_epochs() {
             fields.push(("epoch", self.disk.epoch.get().number.to_string()));
         }
         fields.push(("last known primary", Endpoint::from(self.leader()).to_string()));
@@ -84,7 +84,7 @@ impl PrimaryBackup {
         if self.role == Role::Primary && self.nodes > 1 {
             inspection.tables.push(self.backups());
         }
-        if self.settings.automatic && self.nodes > 1 {
+        if self.is_automatic() && self.nodes > 1 {
             inspection.tables.push(self.detector.table(self.me));
         }
     }
@@ -93,7 +93,7 @@ impl PrimaryBackup {
         let first = (self.disk.end() + 1).saturating_sub(LOG_SHOWN as u64);
         let entries = self.disk.log().from(first).map(|(index, entry)| EntryView {
             index,
-            term: self.settings.epochs.then_some(entry.epoch.number),
+            term: self.settings.has_epochs().then_some(entry.epoch.number),
             op: entry.command.map(|(op, _)| op),
             text: match entry.command {
                 None => format!("{} became primary", Endpoint::from(entry.epoch.node)),
@@ -119,9 +119,9 @@ impl PrimaryBackup {
             applied: self.applied,
             marks,
             acknowledged,
-            commit_rule: if self.settings.has_in_sync_set {
+            commit_rule: if self.settings.in_sync {
                 "The primary commits an entry once every backup in the in-sync set has acknowledged it."
-            } else if self.settings.acks == 0 {
+            } else if self.settings.required_acks() == 0 {
                 "With [asynchronous replication], the primary commits an entry without waiting for a backup, so a committed \
                  entry can still be lost."
             } else {

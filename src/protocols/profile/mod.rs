@@ -7,7 +7,7 @@
 pub mod alternatives;
 pub mod recovery;
 
-use netsplit_sim::protocol::{Level, Promise};
+use netsplit_sim::protocol::Promise;
 
 /// Each protocol declares one, as `profile::PROFILE` in its folder. Look it up with [`crate::Entry::profile`].
 #[derive(Debug)]
@@ -30,7 +30,10 @@ pub struct Profile {
     /// Choices, as parameter id and choice id, with which the controller changes the group's members
     /// ([`crate::supervision`]). A parameter can't change between them and its other choices during a run.
     pub controller_choices: &'static [(&'static str, &'static str)],
-    /// The one of those choices that a scenario file implies by removing a node, unless it sets that parameter.
+    /// Choices, as parameter id and choice id, with which clients carry a session token. Switching to or from one during a run
+    /// ends the session guarantees.
+    pub session_choices: &'static [(&'static str, &'static str)],
+    /// The one of [`Self::controller_choices`] that a scenario file implies by removing a node, unless it sets that parameter.
     pub choice_for_removal: Option<(&'static str, &'static str)>,
     /// The terms that the lab's glossary panel adds for this protocol, each with its definition. `[term]` and `[term](name)`
     /// link to the full glossary.
@@ -48,21 +51,15 @@ pub struct Profile {
     pub drawn_timers: &'static [&'static str],
     /// The notes with which an election begins and ends, by name.
     pub election_notes: Option<[&'static str; 2]>,
+    /// The note with which a node refuses a change of its members, by name.
+    pub refusal_note: Option<&'static str>,
     /// How long an acknowledged write normally waits for a timer before every replica shows it, as a time parameter and a
     /// multiple of it. The lab doesn't report a replica as lagging before then.
     pub propagation_delay: Option<(&'static str, u64)>,
     /// Whether replicas merge each other's states. Then a write also reaches a replica through third nodes, and a counter's
     /// version doesn't say which additions it includes.
     pub merges_states: bool,
-    /// Why the contract for these parameters and this number of nodes lacks a guarantee, as a sentence. It is shown when the
-    /// guarantee is violated, and is only called for one that the contract lacks. `None` gives a generic sentence.
-    pub why_not_guaranteed: fn(&[u64], u16, Promise) -> Option<&'static str>,
-    /// `None` if the protocol has no consistency levels. Then a client may only use [`Level::Default`].
-    pub at_levels: Option<AtLevels>,
     pub purpose: Purpose,
-    /// Whether, with these parameters, a write replaces the key's value. If it has another effect, such as keeping the
-    /// maximum, the checks for registers don't apply.
-    pub has_registers: fn(&[u64]) -> bool,
     /// The kinds of message that take a write to another replica, by name. The usual one comes first. The lab offers
     /// “Delay replication” only if there are any.
     pub replication_messages: &'static [&'static str],
@@ -76,11 +73,6 @@ pub struct Profile {
 /// Returns the value of a parameter, given its id.
 pub type ParameterLookup<'a> = &'a dyn Fn(&str) -> usize;
 
-/// Takes the parameters, the number of nodes, a read level and a write level. It changes the parameters to those with which
-/// every request behaves as at these levels, or returns a sentence that says why the protocol can't honour one of them.
-/// [`Level::Default`] changes nothing. A run has the weakest contract of all pairs of levels that its clients use.
-pub type AtLevels = fn(&mut [u64], u16, Level, Level) -> Result<(), &'static str>;
-
 impl Profile {
     /// The defaults for a new protocol. Only `presets` has to be filled in.
     pub const DEFAULT: Self = Self {
@@ -92,6 +84,7 @@ impl Profile {
         lab_choices: &[],
         advanced_parameters: &[],
         controller_choices: &[],
+        session_choices: &[],
         choice_for_removal: None,
         glossary: &[],
         write_costs: &[],
@@ -101,12 +94,10 @@ impl Profile {
         coordinator: Coordinator::AnyReplica,
         drawn_timers: &[],
         election_notes: None,
+        refusal_note: None,
         propagation_delay: None,
         merges_states: false,
-        why_not_guaranteed: |_, _, _| None,
-        at_levels: None,
         purpose: Purpose::Store,
-        has_registers: |_| true,
         replication_messages: &[],
         recovery: recovery::Recovery::NONE,
         alternatives: &[],
@@ -144,13 +135,6 @@ impl Purpose {
     }
 }
 
-/// The ids of the presets in the table of all modes, from the strongest guarantees to the weakest.
-pub const COMPARED_PRESETS: &[&str] =
-    &["synchronous", "semisynchronous", "raft", "quorum", "failover", "read-replicas", "one", "multi-leader"];
-
-/// The ids of the presets that change the kind of data. They need other requests, so they are no alternative to a register's mode.
-pub const DATA_TYPES: [&str; 2] = ["counter", "set"];
-
 /// An entry of the lab's replication menu: parameter values that are known by a name, such as synchronous replication.
 #[derive(Debug)]
 pub struct Preset {
@@ -172,6 +156,10 @@ pub struct Preset {
     /// Whether the lab presents every node as a leader. The nodes themselves don't claim to lead, because several that do
     /// would be a split brain.
     pub is_multi_leader: bool,
+    /// Whether it changes the kind of data. It then needs other requests, so it is no alternative to a register's mode.
+    pub is_data_type: bool,
+    /// Its place in the table of all modes, which goes from the strongest guarantees to the weakest. `None` leaves it out.
+    pub comparison_rank: Option<u8>,
     pub offered: Offered,
     /// The fewest replicas of a shard with which the preset is useful. For example, a majority of two survives no failure.
     pub min_replicas: u16,
@@ -188,14 +176,12 @@ impl Preset {
         settings: &[],
         usual_choices: &[],
         is_multi_leader: false,
+        is_data_type: false,
+        comparison_rank: None,
         offered: Offered::Always,
         min_replicas: 2,
     };
 }
-
-/// The choices, as parameter id and choice id, with which clients carry a session token. Switching to or from one during a run
-/// ends the session guarantees.
-pub const SESSION_CHOICES: &[(&str, &str)] = &[("reads", "session")];
 
 /// A parameter's value in a cluster of any size.
 #[derive(Clone, Copy, Debug)]

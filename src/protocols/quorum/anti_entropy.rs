@@ -7,17 +7,12 @@
 //! keys that differ, and asks for the other node's. Nothing is retransmitted, because a later round makes up
 //! for a lost message.
 
-use netsplit_watch_macro::watched;
-
 use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
-use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::protocol::Context;
-use netsplit_sim::time::Span;
 
-use super::about::NOTE_TREES_DIFFER;
 use super::content::Content;
-use super::{Message, Quorum, Timer, ring};
+use super::{Message, Note, Quorum, Timer, ring};
 use crate::parts::merkle::{LEAVES, Merkle, Place};
+use crate::prelude::*;
 
 #[derive(Clone, Debug)]
 pub(super) struct Comparison {
@@ -31,7 +26,7 @@ pub(super) struct Comparison {
 impl Quorum {
     /// Builds the Merkle trees from the disk, or drops them if anti-entropy is off.
     pub(super) fn build_trees(&mut self) {
-        self.trees = self.rules.compares.map(|_| {
+        self.trees = self.rules.comparison_interval().map(|_| {
             let mut trees = Merkle::default();
             for (&key, content) in self.disk.copies.as_map() {
                 trees.change(ring::start(key, self.nodes), key, 0, content.digest(key));
@@ -46,14 +41,14 @@ impl Quorum {
         if let Some(timer) = self.compare_timer.take() {
             context.cancel_timer(timer);
         }
-        if let Some(interval) = self.rules.compares.filter(|_| self.nodes > 1) {
+        if let Some(interval) = self.rules.comparison_interval().filter(|_| self.nodes > 1) {
             let first = context.random().span_between(Span(1), interval);
             self.compare_timer = Some(context.set_timer(first, Timer::Compare));
         }
     }
 
     pub(super) fn compare(&mut self, context: &mut Context<'_, Self>) {
-        let Some(interval) = self.rules.compares else { return };
+        let Some(interval) = self.rules.comparison_interval() else { return };
         self.compare_timer = Some(context.set_timer(interval, Timer::Compare));
         let Some(trees) = &self.trees else { return };
         if self.peers.is_empty() {
@@ -146,7 +141,7 @@ impl Quorum {
         }
         let gives = self.held(differ.iter());
         let wants: Vec<Key> = differ.iter().copied().filter(|key| theirs.contains_key(key)).collect();
-        context.note(NOTE_TREES_DIFFER);
+        context.note(Note::TreesDiffer);
         self.comparison(from).keys.extend(differ);
         context.send(from, Message::Exchange(gives, wants));
     }

@@ -1,14 +1,27 @@
-//! The words on the arrows of a space-time diagram.
+//! The words on the arrows and lanes of a space-time diagram.
 
-use netsplit_sim::history::Call;
-use netsplit_sim::observe::caption::{Caption, Topic};
+use netsplit_sim::observe::caption::{Caption, Lane, Topic};
 use netsplit_sim::protocol::{SessionToken, Token};
 use netsplit_sim::time::Time;
 
 use super::content::{Content, Siblings};
-use super::message::Message;
+use super::{Message, Quorum, ring};
 use crate::describe::value_name;
 use crate::parts::version_vector::Seen;
+use crate::prelude::*;
+
+impl Quorum {
+    pub(super) fn lane(&self, key: Key) -> Lane {
+        let waits = self.delayed.values().any(|delayed| delayed.request.call.key() == key);
+        let caption = match self.disk.copies.get(&key) {
+            _ if waits => Some(Caption::new(Topic::Plain, "commit wait", "wait")),
+            Some(Content::Siblings(siblings)) => with_vector(siblings),
+            _ => None,
+        };
+        let tree = self.trees.as_ref().map(|trees| trees.levels(ring::start(key, self.nodes)));
+        Lane { caption, tree: tree.unwrap_or_default(), ..Lane::default() }
+    }
+}
 
 pub(super) fn caption(message: &Message) -> Option<Caption> {
     let carrying = |verb, content: &Content| content.newest().map(|cell| Caption::carrying(verb, cell.value));

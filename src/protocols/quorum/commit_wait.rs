@@ -6,13 +6,11 @@
 //!
 //! Spanner hides a write until its wait is over. Here replicas store it immediately, so a read that finds it waits too.
 
-use netsplit_sim::ids::OpId;
-use netsplit_sim::protocol::{Answer, Context, Request, Token};
-use netsplit_sim::time::Span;
-use netsplit_watch_macro::watched;
+use netsplit_sim::protocol::Token;
 
 use super::writing::Asker;
 use super::{Flaw, Quorum, SHORTEST_WAIT, Timer};
+use crate::prelude::*;
 
 /// A response that is ready to be sent.
 #[derive(Clone)]

@@ -1,19 +1,18 @@
 //! A replica's copy of one key, and how two copies merge. A copy is either one timestamped value, or siblings
 //! with a version vector.
 
-use netsplit_watch_macro::watched;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::frame::KeyView;
-use netsplit_sim::ids::{Key, OpId, Value};
-use netsplit_sim::observe::lost_writes::{Name, Written};
-use netsplit_sim::protocol::Answer;
+use netsplit_sim::observe::lost_writes::Name;
 
+use super::Versions;
 use crate::parts::store::Cell;
 use crate::parts::version_vector::{Dot, Seen};
+use crate::prelude::*;
 
 /// The most siblings that a key may have.
 pub(super) const MAX_SIBLINGS: usize = 16;
@@ -43,14 +42,6 @@ pub struct Sibling {
     pub(super) dot: Dot,
     /// The written value. Its timestamp plays no part in deciding which siblings survive a merge.
     pub(super) cell: Cell,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Versions {
-    /// Last write wins: the highest timestamp is kept.
-    Timestamps,
-    /// A write supersedes the values that its client had seen. The other values remain as siblings.
-    Vectors,
 }
 
 #[watched]

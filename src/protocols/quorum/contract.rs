@@ -1,102 +1,112 @@
 //! The guarantees of the leaderless store with given settings.
 
-use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
+use netsplit_sim::regions::Regions;
 
-use super::content::Versions;
 use super::levels::{Level, by_region, majority};
-use super::ring;
-use super::rules::{Rules, regions};
+use super::{Rules, Scope, Settings, Versions, ring};
 use crate::describe::tolerance as of;
+use crate::guarantees::AtLevels;
+use crate::prelude::*;
 
-pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
-    let rules = Rules::of(parameters, nodes);
-    let overlap = Overlap::of(&rules, parameters, nodes);
-    let compares = rules.compares.is_some();
-    let mut promises = Vec::new();
-    let keeps_deletes = rules.tombstone.is_none();
-    if keeps_deletes && overlap.everywhere > 0 {
-        promises.extend([Promise::ReadYourWrites, Promise::NoLostWrites]);
-    } else if keeps_deletes && overlap.at_a_site > 0 {
-        promises.push(Promise::ReadLocalWrites);
-    }
-    if compares && rules.n == nodes {
-        promises.push(Promise::Converges);
-    }
-    let (reads, writes) = needs(&rules, &overlap, nodes);
-    Contract {
-        // Without anti-entropy, copies of a key that nobody reads may differ forever.
-        consistency: if compares { Consistency::Eventual } else { Consistency::None },
-        durability: match (rules.accepts, rules.sloppy, rules.writes) {
-            (true, ..) => "An acknowledged write is on the disk of at least one node.",
-            (_, true, _) => {
-                "An acknowledged write is on the disks of W nodes, some of which may be fallback nodes."
-            }
-            (.., Level::Any(_)) => "An acknowledged write is on the disks of W replicas.",
-            (.., Level::LocalQuorum) => {
-                "An acknowledged write is on the disks of a majority of the replicas at the coordinator’s site. If that \
+impl Guarantees for Settings {
+    const AT_LEVELS: Option<AtLevels<Self>> = Some(|settings, nodes, read, write| {
+        let (n, rules) = (settings.fitted(nodes).rules.n, &mut settings.rules);
+        if let Some(r) = read.of(n) {
+            (rules.r, rules.reads) = (r, Scope::Any);
+        }
+        if let Some(w) = write.of(n) {
+            (rules.w, rules.writes) = (w, Scope::Any);
+        }
+        Ok(())
+    });
+
+    fn contract(&self, nodes: u16) -> Contract {
+        let Settings { rules, regions } = self.fitted(nodes);
+        let overlap = Overlap::of(&rules, &regions, nodes);
+        let mut promises = Vec::new();
+        let keeps_deletes = rules.tombstone_lifetime().is_none();
+        if keeps_deletes && overlap.everywhere > 0 {
+            promises.extend([Promise::ReadYourWrites, Promise::NoLostWrites]);
+        } else if keeps_deletes && overlap.at_a_site > 0 {
+            promises.push(Promise::ReadLocalWrites);
+        }
+        if rules.anti_entropy && rules.n == nodes {
+            promises.push(Promise::Converges);
+        }
+        let (reads, writes) = needs(&rules, &overlap, nodes);
+        Contract {
+            // Without anti-entropy, copies of a key that nobody reads may differ forever.
+            consistency: if rules.anti_entropy { Consistency::Eventual } else { Consistency::None },
+            durability: match (rules.accepts(), rules.is_sloppy(), rules.write_level()) {
+                (true, ..) => "An acknowledged write is on the disk of at least one node.",
+                (_, true, _) => {
+                    "An acknowledged write is on the disks of W nodes, some of which may be fallback nodes."
+                }
+                (.., Level::Any(_)) => "An acknowledged write is on the disks of W replicas.",
+                (.., Level::LocalQuorum) => {
+                    "An acknowledged write is on the disks of a majority of the replicas at the coordinator’s site. If that \
                  site is lost before the write reaches another, so is the write."
-            }
-            (.., Level::EachQuorum) => {
-                "An acknowledged write is on the disks of a majority of the replicas at every site."
-            }
-        },
-        reads,
-        writes,
-        promises,
-        tolerances: tolerances(&rules, &overlap),
-        overwrites: rules.versions == Versions::Timestamps,
-        by_hand: Vec::new(),
+                }
+                (.., Level::EachQuorum) => {
+                    "An acknowledged write is on the disks of a majority of the replicas at every site."
+                }
+            },
+            reads,
+            writes,
+            promises,
+            tolerances: tolerances(&rules, &overlap),
+            overwrites: rules.versions == Versions::Timestamps,
+            by_hand: Vec::new(),
+        }
     }
-}
 
-/// See [`crate::profile::Profile::why_not_guaranteed`].
-pub(super) fn why_not_guaranteed(parameters: &[u64], nodes: u16, promise: Promise) -> Option<&'static str> {
-    let rules = Rules::of(parameters, nodes);
-    let overlap = Overlap::of(&rules, parameters, nodes);
-    Some(match promise {
-        Promise::ReadAtomic => return None,
-        Promise::Converges if rules.compares.is_none() => {
-            "Anti-entropy is off, so a replica that missed a write can stay stale indefinitely."
-        }
-        Promise::Converges => {
-            "Each key is on only N of the nodes, so the nodes don’t all hold the same data."
-        }
-        _ if rules.tombstone.is_some() && overlap.promised() > 0 => {
-            "Tombstones expire, so a replica that missed a delete can bring the value back."
-        }
-        Promise::NoLostWrites => {
-            "Read and write quorums don’t have to overlap, so an acknowledged write may be on too few replicas."
-        }
-        _ if rules.accepts => {
-            "The coordinator accepts requests without a quorum, so a read can miss the latest write."
-        }
-        _ if rules.sloppy => {
-            "With a sloppy quorum, a write can be stored on fallback nodes that a later read doesn’t contact."
-        }
-        _ if overlap.everywhere == 0 => match (rules.reads, rules.writes) {
-            (Level::Any(_), Level::Any(_)) => {
-                "R + W is not greater than N, so a read can miss the latest write."
+    fn why_not_guaranteed(&self, nodes: u16, promise: Promise) -> Option<&'static str> {
+        let Settings { rules, regions } = self.fitted(nodes);
+        let overlap = Overlap::of(&rules, &regions, nodes);
+        Some(match promise {
+            Promise::ReadAtomic => return None,
+            Promise::Converges if !rules.anti_entropy => {
+                "Anti-entropy is off, so a replica that missed a write can stay stale indefinitely."
             }
-            (Level::LocalQuorum, Level::LocalQuorum) => {
-                "LOCAL_QUORUM waits for only one site, so a read at another site can miss the latest write."
+            Promise::Converges => {
+                "Each key is on only N of the nodes, so the nodes don’t all hold the same data."
+            }
+            _ if rules.tombstone_lifetime().is_some() && overlap.promised() > 0 => {
+                "Tombstones expire, so a replica that missed a delete can bring the value back."
+            }
+            Promise::NoLostWrites => {
+                "Read and write quorums don’t have to overlap, so an acknowledged write may be on too few replicas."
+            }
+            _ if rules.accepts() => {
+                "The coordinator accepts requests without a quorum, so a read can miss the latest write."
+            }
+            _ if rules.is_sloppy() => {
+                "With a sloppy quorum, a write can be stored on fallback nodes that a later read doesn’t contact."
+            }
+            _ if overlap.everywhere == 0 => match (rules.read_level(), rules.write_level()) {
+                (Level::Any(_), Level::Any(_)) => {
+                    "R + W is not greater than N, so a read can miss the latest write."
+                }
+                (Level::LocalQuorum, Level::LocalQuorum) => {
+                    "LOCAL_QUORUM waits for only one site, so a read at another site can miss the latest write."
+                }
+                _ => {
+                    "At these consistency levels the quorums don’t always overlap, so a read can miss the latest write."
+                }
+            },
+            Promise::Linearizable if rules.versions == Versions::Vectors => {
+                "Overlapping quorums aren’t enough, because a read can return siblings, or a value that a later read misses."
             }
             _ => {
-                "At these consistency levels the quorums don’t always overlap, so a read can miss the latest write."
-            }
-        },
-        Promise::Linearizable if rules.versions == Versions::Vectors => {
-            "Overlapping quorums aren’t enough, because a read can return siblings, or a value that a later read misses."
-        }
-        _ => {
-            "Overlapping quorums aren’t enough. While a write is on only some replicas, one read can return it and a later read \
+                "Overlapping quorums aren’t enough. While a write is on only some replicas, one read can return it and a later read \
              can miss it."
-        }
-    })
-}
+            }
+        })
+    }
 
-pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
-    vec![CallKind::Read, CallKind::Write, CallKind::Delete]
+    fn calls(&self) -> Vec<CallKind> {
+        vec![CallKind::Read, CallKind::Write, CallKind::Delete]
+    }
 }
 
 /// The minimum number of replicas that a read quorum and a write quorum share, over all keys. The overlap is
@@ -113,23 +123,22 @@ struct Overlap {
 }
 
 impl Overlap {
-    fn of(rules: &Rules, parameters: &[u64], nodes: u16) -> Self {
-        let levels = [rules.reads, rules.writes];
+    fn of(rules: &Rules, regions: &Regions, nodes: u16) -> Self {
+        let levels = [rules.read_level(), rules.write_level()];
         let mut overlap =
             Self { everywhere: u16::MAX, at_a_site: u16::MAX, spare: u16::MAX, coordinators: rules.n };
         if let [Level::Any(r), Level::Any(w)] = levels {
             let found = (r + w).saturating_sub(rules.n);
             overlap = Self { everywhere: found, at_a_site: found, spare: 0, ..overlap };
         } else {
-            let regions = regions(parameters, nodes);
             // If every node stores every key, all keys have the same replicas, so one ring position is
             // enough.
             let starts = if rules.n == nodes { 1 } else { nodes };
             for start in 0..starts {
-                let counts = by_region(&regions, ring::list(start, rules.n, nodes, &regions));
+                let counts = by_region(regions, ring::list(start, rules.n, nodes, regions));
                 let spare = counts.iter().map(|(_, count)| count - majority(*count)).min();
                 overlap.spare = overlap.spare.min(spare.unwrap_or(0));
-                if rules.writes == Level::LocalQuorum {
+                if rules.write_level() == Level::LocalQuorum {
                     overlap.coordinators =
                         counts.iter().map(|(_, count)| *count).fold(overlap.coordinators, u16::min);
                 }
@@ -140,7 +149,7 @@ impl Overlap {
                 overlap.everywhere = overlap.everywhere.min(if is_apart { 0 } else { found });
             }
         }
-        if rules.accepts || rules.sloppy {
+        if rules.accepts() || rules.is_sloppy() {
             (overlap.everywhere, overlap.at_a_site) = (0, 0);
         }
         overlap
@@ -165,11 +174,12 @@ fn min_overlap(rules: &Rules, counts: &[(u16, u16)], here: usize) -> u16 {
         level => places().map(|(place, count)| quorum(level, place, count)).sum(),
     };
     let both = |(place, count)| {
-        (quorum(rules.reads, place, count) + quorum(rules.writes, place, count)).saturating_sub(count)
+        (quorum(rules.read_level(), place, count) + quorum(rules.write_level(), place, count))
+            .saturating_sub(count)
     };
-    match (rules.reads, rules.writes) {
+    match (rules.read_level(), rules.write_level()) {
         (Level::Any(_), _) | (_, Level::Any(_)) => {
-            (total(rules.reads) + total(rules.writes)).saturating_sub(rules.n)
+            (total(rules.read_level()) + total(rules.write_level())).saturating_sub(rules.n)
         }
         _ => places().map(both).sum(),
     }
@@ -183,7 +193,7 @@ fn needs(rules: &Rules, overlap: &Overlap, nodes: u16) -> (Needs, Needs) {
     // Fallback nodes are tried one after another, so the timeout limits how many can be tried.
     let tries =
         u16::try_from((rules.timeout.0 / rules.silence.0.max(1)).saturating_sub(1)).unwrap_or(u16::MAX);
-    let of_any = |level| match (rules.accepts, rules.sloppy, level) {
+    let of_any = |level| match (rules.accepts(), rules.is_sloppy(), level) {
         (true, ..) => 1,
         (false, true, Level::Any(count)) => count.max(nodes.saturating_sub(tries)),
         (false, false, Level::Any(count)) => of_list(count),
@@ -191,11 +201,11 @@ fn needs(rules: &Rules, overlap: &Overlap, nodes: u16) -> (Needs, Needs) {
     };
     // Only a node in the preference list can create a dot.
     let writes = if vectors {
-        of_any(rules.writes).max(nodes + 1 - overlap.coordinators)
+        of_any(rules.write_level()).max(nodes + 1 - overlap.coordinators)
     } else {
-        of_any(rules.writes)
+        of_any(rules.write_level())
     };
-    (Needs::Any(of_any(rules.reads)), Needs::Any(writes))
+    (Needs::Any(of_any(rules.read_level())), Needs::Any(writes))
 }
 
 fn tolerances(rules: &Rules, overlap: &Overlap) -> Vec<Tolerance> {

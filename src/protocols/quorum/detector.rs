@@ -2,13 +2,11 @@
 //! responded for a whole timeout since it was asked, and as up again with its next response.
 
 use netsplit_sim::collections::node_set::Nodes;
-use netsplit_sim::ids::{Key, NodeId, OpId};
-use netsplit_sim::protocol::Context;
 use netsplit_sim::time::Time;
-use netsplit_watch_macro::watched;
 
 use super::levels::Level;
 use super::{Message, Quorum};
+use crate::prelude::*;
 
 /// After this many timeouts without asking a suspect, the coordinator no longer relies on its being down.
 const MEMORY: u64 = 10;
@@ -95,7 +93,7 @@ impl Quorum {
     /// The fewest suspected replicas that fallback nodes have to stand in for, so that a sloppy quorum is possible. With more, they
     /// could outrun a replica that has the key, and make a read stale needlessly. For that reason, an old suspicion doesn't count either.
     pub(super) fn need_fallbacks(&self, level: Level, key: Key, context: &Context<'_, Self>) -> Nodes {
-        let suspects = if self.rules.sloppy { self.suspects(context) } else { Nodes::default() };
+        let suspects = if self.rules.is_sloppy() { self.suspects(context) } else { Nodes::default() };
         if suspects.is_empty() {
             return suspects;
         }

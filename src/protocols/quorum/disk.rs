@@ -3,14 +3,12 @@
 use std::rc::Rc;
 
 use netsplit_sim::collections::ordered::OrderedMap;
-use netsplit_sim::durable::Kept;
-use netsplit_sim::durable_parts;
-use netsplit_sim::ids::{Key, NodeId};
 
 use super::content::Content;
 use super::hinted_handoff::Hint;
 use crate::parts::durable_map::DurableMap;
 use crate::parts::request_memory::RequestMemory;
+use crate::prelude::*;
 
 #[derive(Clone, Debug, Default)]
 pub struct Disk {

@@ -1,15 +1,11 @@
 //! Hinted handoff: a fallback node or the coordinator stores writes for an unresponsive replica, the hint's owner,
 //! and delivers them when the owner is back.
 
-use netsplit_watch_macro::watched;
+use netsplit_sim::time::Time;
 
-use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::protocol::Context;
-use netsplit_sim::time::{Span, Time};
-
-use super::about::{NOTE_HANDED_OVER, NOTE_HINT_STORED};
 use super::content::Content;
-use super::{Flaw, Message, Quorum, Timer};
+use super::{Flaw, Message, Note, Quorum, Timer};
+use crate::prelude::*;
 
 /// How long a node first waits before it sends hints to their owner. The delay doubles after each
 /// attempt, and is reset by an acknowledgement.
@@ -40,7 +36,7 @@ impl Quorum {
         let content = self.merge(held.map(|hint| &hint.content), content);
         self.disk.hints.insert((owner, key), Hint { content, since });
         self.sync(context);
-        context.note(NOTE_HINT_STORED);
+        context.note(Note::HintStored);
         self.schedule_handoff(owner, context);
     }
 
@@ -88,7 +84,7 @@ impl Quorum {
         if self.disk.hints.get(&(owner, key)).is_some_and(|hint| hint.content.digest(key) == digest) {
             // No sync is needed, because a hint that reappears after a crash is simply delivered again.
             self.forget_hint(owner, key, context);
-            context.note(NOTE_HANDED_OVER);
+            context.note(Note::HintDelivered);
         }
     }
 

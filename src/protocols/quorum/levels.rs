@@ -3,12 +3,11 @@
 //! operations handled?*, in its documentation): LOCAL_QUORUM is a majority of the replicas in the
 //! coordinator's data centre, EACH_QUORUM a majority in every data centre.
 
-use netsplit_sim::ids::{Key, NodeId};
-use netsplit_watch_macro::watched;
+use netsplit_sim::collections::node_set::Nodes;
+use netsplit_sim::regions::Regions;
 
 use super::{Flaw, Quorum, ring};
-use crate::parts::regions::Regions;
-use netsplit_sim::collections::node_set::Nodes;
+use crate::prelude::*;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Level {
@@ -89,7 +88,7 @@ impl Quorum {
     pub(super) fn is_enough(&self, level: Level, key: Key, replicas: Nodes) -> bool {
         if self.rules.flaw == Flaw::CountsReplicasAbroad && level == Level::LocalQuorum {
             let here = self
-                .coordinators(self.rules.writes, key)
+                .coordinators(self.rules.write_level(), key)
                 .filter(|node| self.regions.of(*node) == self.regions.of(self.me));
             return replicas.count() >= u32::from(majority(here.count() as u16));
         }
@@ -99,8 +98,8 @@ impl Quorum {
     /// Whether this node could complete an operation if only the nodes in `reached` responded.
     pub(super) fn can_complete(&self, level: Level, key: Key, reached: Nodes) -> bool {
         let replicas: Nodes = self.list(key).filter(|node| reached.contains(*node)).collect();
-        let counted = if self.rules.sloppy { reached } else { replicas };
-        let has_quorum = self.is_enough(level, key, counted) || self.rules.accepts && !counted.is_empty();
+        let counted = if self.rules.is_sloppy() { reached } else { replicas };
+        let has_quorum = self.is_enough(level, key, counted) || self.rules.accepts() && !counted.is_empty();
         has_quorum && self.can_coordinate(level, key)
     }
 

@@ -1,15 +1,15 @@
-//! The messages and timers of the leaderless store.
+//! The messages of the leaderless store.
 
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, OpId, Value, Version};
-use netsplit_sim::protocol::{Answer, Label, Request, Token};
+use netsplit_sim::observe::caption::Caption;
+use netsplit_sim::protocol::Token;
 
+use super::captions;
 use super::content::Content;
 use crate::parts::merkle::Place;
+use crate::prelude::*;
 
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// The coordinator asks a node to store a write and acknowledge it.
     Store {
         op: OpId,
         key: Key,
@@ -19,18 +19,12 @@ pub enum Message {
         /// If the receiver is a fallback node, the unresponsive replica that it stands in for.
         owner: Option<NodeId>,
     },
-    /// A node acknowledges that this version, or one that supersedes it, is on its disk.
     Stored(OpId, Version),
-    /// The coordinator asks a node for its copy of a key.
     Fetch(OpId, Key),
-    /// The reply to `Fetch`.
     Fetched(OpId, Option<Content>),
-    /// Read repair: the coordinator sends the merged result of a read to a stale replica.
     Repair(Key, Content),
-    /// A node that doesn't store the key asks one of its replicas to coordinate a write.
     Forward(Request, Option<Token>),
     Forwarded(OpId, Answer, Option<Token>),
-    /// A fallback node delivers a hint to its owner.
     Handoff(Key, Content),
     /// The owner acknowledges a hint, which it identifies by the digest of its content.
     Taken(Key, u64),
@@ -42,15 +36,37 @@ pub enum Message {
     Exchange(Vec<(Key, Content)>, Vec<Key>),
 }
 
-#[derive(Clone, Copy, Debug)]
-pub enum Timer {
-    WriteDeadline(OpId),
-    ReadDeadline(OpId),
-    Silence(OpId),
-    Handoff(NodeId),
-    Compare,
-    Tombstone(Key),
-    CommitWait(OpId),
+kinds! {
+    /// A `Store` for a fallback node is a `Hint`.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Kind {
+        /// The coordinator asks a replica to store a version.
+        Store,
+        /// The replica has this version, or a newer one, on disk.
+        Stored,
+        /// The coordinator asks a replica for its versions of a key.
+        Fetch,
+        /// The replica returns its versions of the key.
+        Fetched,
+        /// After a read, a stale replica gets the newest version.
+        Repair,
+        /// The coordinator asks a fallback node to store a version for a replica that isn’t responding.
+        Hint,
+        /// A node without the key forwards a write to one that has it.
+        Forward,
+        /// The response to a forwarded write.
+        Forwarded,
+        /// A node delivers a hinted write to the replica that it was meant for.
+        Handoff,
+        /// The replica has stored the hinted write, so the hint can be deleted.
+        Taken,
+        /// Two nodes compare digests from their Merkle trees, to find what differs.
+        Trees,
+        /// The sender lists its keys, with fingerprints, where the trees differ.
+        Leaves,
+        /// The sender sends its values for the keys that differ, and requests the other node’s values.
+        Exchange,
+    }
 }
 
 /// The size of a message without its payload, in bytes: the addresses, the operation and the key.
@@ -58,41 +74,47 @@ const HEADER: u32 = 40;
 const PLACE: u32 = 13;
 const FINGERPRINT: u32 = 12;
 
-impl Message {
-    pub(super) fn label(&self) -> Label {
+impl protocol::Message for Message {
+    type Kind = Kind;
+
+    fn label(&self) -> Label {
         let of = |content: &Content, key: Key| content.newest().map(|cell| (key, cell.version));
         let (kind, carries, op, version) = match self {
             Self::Store { op, key, version, content, owner } => {
-                let kind = if owner.is_some() { 5 } else { 0 };
+                let kind = if owner.is_some() { Kind::Hint } else { Kind::Store };
                 (kind, 10 + content.bytes(), Some(*op), Some((*key, *version)))
             }
-            Self::Stored(op, _) => (1, 10, Some(*op), None),
-            Self::Fetch(op, _) => (2, 4, Some(*op), None),
-            Self::Fetched(op, content) => (3, content.as_ref().map_or(0, Content::bytes), Some(*op), None),
+            Self::Stored(op, _) => (Kind::Stored, 10, Some(*op), None),
+            Self::Fetch(op, _) => (Kind::Fetch, 4, Some(*op), None),
+            Self::Fetched(op, content) => {
+                (Kind::Fetched, content.as_ref().map_or(0, Content::bytes), Some(*op), None)
+            }
             Self::Repair(key, content) => {
-                (4, content.bytes(), content.newest().map(|cell| cell.op), of(content, *key))
+                (Kind::Repair, content.bytes(), content.newest().map(|cell| cell.op), of(content, *key))
             }
-            Self::Forward(request, token) => (6, 24 + words(token.as_ref()), Some(request.op), None),
-            Self::Forwarded(op, _, token) => (7, 16 + words(token.as_ref()), Some(*op), None),
+            Self::Forward(request, token) => {
+                (Kind::Forward, 24 + words(token.as_ref()), Some(request.op), None)
+            }
+            Self::Forwarded(op, _, token) => (Kind::Forwarded, 16 + words(token.as_ref()), Some(*op), None),
             Self::Handoff(key, content) => {
-                (8, content.bytes(), content.newest().map(|cell| cell.op), of(content, *key))
+                (Kind::Handoff, content.bytes(), content.newest().map(|cell| cell.op), of(content, *key))
             }
-            Self::Taken(..) => (9, FINGERPRINT, None, None),
-            Self::Trees(places) => (10, places.len() as u32 * PLACE, None, None),
+            Self::Taken(..) => (Kind::Taken, FINGERPRINT, None, None),
+            Self::Trees(places) => (Kind::Trees, places.len() as u32 * PLACE, None, None),
             Self::Leaves(leaves) => {
                 let keys: usize = leaves.iter().map(|(_, keys)| keys.len()).sum();
-                (11, leaves.len() as u32 * PLACE + keys as u32 * FINGERPRINT, None, None)
+                (Kind::Leaves, leaves.len() as u32 * PLACE + keys as u32 * FINGERPRINT, None, None)
             }
             Self::Exchange(gives, wants) => {
                 let given: u32 = gives.iter().map(|(_, content)| 4 + content.bytes()).sum();
                 let first = gives.first().and_then(|(key, content)| of(content, *key));
-                (12, given + wants.len() as u32 * 4, None, first)
+                (Kind::Exchange, given + wants.len() as u32 * 4, None, first)
             }
         };
-        Label { kind, bytes: HEADER + carries, op, version }
+        Label { op, version, ..Label::new(&kind, HEADER + carries) }
     }
 
-    pub(super) fn forge(&mut self, value: Value) {
+    fn forge(&mut self, value: Value) {
         match self {
             Self::Store { content, .. }
             | Self::Fetched(_, Some(content))
@@ -112,6 +134,20 @@ impl Message {
             | Self::Trees(_)
             | Self::Leaves(_) => {}
         }
+    }
+
+    fn carries(&self, each: &mut dyn FnMut(OpId)) {
+        if let Self::Exchange(given, _) = self {
+            given.iter().flat_map(|(_, content)| content.cells()).for_each(|cell| each(cell.op));
+        }
+    }
+
+    fn caption(&self) -> Option<Caption> {
+        captions::caption(self)
+    }
+
+    fn is_forwarded_request(&self) -> bool {
+        matches!(self, Self::Forward(..))
     }
 }
 

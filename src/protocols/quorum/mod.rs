@@ -80,43 +80,31 @@ mod portable;
 pub(crate) mod profile;
 mod reading;
 mod ring;
-mod rules;
+mod settings;
 mod tombstones;
 mod view;
 mod writing;
 
-use netsplit_watch_macro::watched;
-
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedMap;
-use netsplit_sim::frame::{Inspection, ReplicaView};
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{ClientId, Key, NodeId, OpId, Value};
-use netsplit_sim::observe::caption::{Caption, Lane, Topic};
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{
-    About, Answer, Context, HealthCheck, Label, Protocol, Readiness, Request, TimerId, Token,
-};
-use netsplit_sim::time::Span;
+use netsplit_sim::ids::ClientId;
+use netsplit_sim::regions::Regions;
 
 use crate::parts::merkle::Merkle;
-use crate::parts::regions::Regions;
-use crate::texts;
+use crate::prelude::*;
 
-use about::{NOTE_SIBLINGS, NOTE_SIBLINGS_RESOLVED};
+pub use about::{Note, Refusal, Timer};
 use anti_entropy::Comparison;
 use commit_wait::Delayed;
-use content::Versions;
 pub use content::{Content, Sibling, Siblings};
-pub use contract::{calls, contract};
 use detector::Silent;
 pub use disk::Disk;
 pub use flaws::Flaw;
-pub use message::{Message, Timer};
+pub use message::{Kind, Message};
 use nearness::Distance;
 pub use portable::Parcel;
 use reading::Read;
-use rules::Rules;
+pub use settings::{Contacted, MissedQuorum, ReadRepair, Rules, Scope, Settings, Sloppy, Versions};
 use writing::{Asker, Relay, Write};
 
 /// For timers that check the clock again when they fire. On a fast clock, a shorter one could fire without any time passing.
@@ -192,8 +180,8 @@ impl Quorum {
         }
         let values_before = held.map_or(0, |held| held.cells().count());
         match (values_before, merged.cells().count()) {
-            (0 | 1, 2..) => context.note(NOTE_SIBLINGS),
-            (2.., 1) => context.note(NOTE_SIBLINGS_RESOLVED),
+            (0 | 1, 2..) => context.note(Note::SiblingsCreated),
+            (2.., 1) => context.note(Note::SiblingsResolved),
             _ => {}
         }
         if let Some(trees) = &mut self.trees {
@@ -212,20 +200,28 @@ impl Quorum {
 
 #[watched]
 impl Protocol for Quorum {
+    type Settings = Settings;
     type Message = Message;
     type Timer = Timer;
-    type Stable = Disk;
+    type Note = Note;
+    type Command = Never;
+    type Disk = Disk;
 
-    fn about() -> About {
-        about::about()
-    }
+    const NAME: Name = about::NAME;
+    const DRAWING: Drawing<Self> = Drawing {
+        inspect: Self::inspect,
+        lane: Self::lane,
+        request_caption: captions::request,
+        ..Drawing::NONE
+    };
 
-    fn boot(me: NodeId, nodes: u16, parameters: &[u64], disk: Disk) -> Self {
+    fn boot(me: NodeId, nodes: u16, settings: &Settings, disk: Disk) -> Self {
+        let Settings { rules, regions } = settings.fitted(nodes);
         let mut replica = Self {
             me,
             nodes,
-            rules: Rules::of(parameters, nodes),
-            regions: rules::regions(parameters, nodes),
+            rules,
+            regions,
             disk,
             writes: OrderedMap::new(),
             reads: OrderedMap::new(),
@@ -243,7 +239,7 @@ impl Protocol for Quorum {
         replica
     }
 
-    fn stable(&mut self) -> &mut Disk {
+    fn disk(&mut self) -> &mut Disk {
         &mut self.disk
     }
 
@@ -261,10 +257,10 @@ impl Protocol for Quorum {
                 self.write(Asker::Client, request, value, token, context);
             }
             Call::Cas { .. } => {
-                context.reply(request, Answer::Refused(texts::NO_CAS_WITHOUT_LEADER));
+                context.reply(request, Answer::Refused(Refusal::NoCas.reason()));
             }
             Call::Add { .. } => {
-                context.reply(request, Answer::Refused(texts::NO_ADDING_WITHOUT_LEADER));
+                context.reply(request, Answer::Refused(Refusal::NoIncrements.reason()));
             }
             Call::Insert { .. } | Call::Remove { .. } => {
                 context.reply(request, crate::parts::state_machine::NO_SETS);
@@ -323,19 +319,19 @@ impl Protocol for Quorum {
         }
     }
 
-    fn on_configure(&mut self, parameters: &[u64], context: &mut Context<'_, Self>) {
+    fn on_order(&mut self, order: Order<'_, Self>, context: &mut Context<'_, Self>) {
+        let Order::Configure(settings) = order else { return };
         let before = self.rules;
-        self.rules = Rules::of(parameters, self.nodes);
-        self.regions = rules::regions(parameters, self.nodes);
+        Settings { rules: self.rules, regions: self.regions } = settings.fitted(self.nodes);
         if before.versions != self.rules.versions {
             // Copies that get timestamps forget which dots were made; so it will make them as another.
             self.disk.life.set(0);
         }
-        if before.compares != self.rules.compares {
+        if before.comparison_interval() != self.rules.comparison_interval() {
             self.build_trees();
             self.schedule_comparison(context);
         }
-        if before.tombstone != self.rules.tombstone {
+        if before.tombstone_lifetime() != self.rules.tombstone_lifetime() {
             self.expire_all(context);
         }
         let writes: Vec<OpId> = self.writes.keys().copied().collect();
@@ -348,10 +344,6 @@ impl Protocol for Quorum {
         }
     }
 
-    fn is_forwarded_request(message: &Message) -> bool {
-        matches!(message, Message::Forward(..))
-    }
-
     fn readiness(&self, check: &HealthCheck) -> Readiness {
         let level = self.rules.level(Request {
             op: OpId(0),
@@ -361,82 +353,30 @@ impl Protocol for Quorum {
         });
         let key = check.call.key();
         let peers =
-            if self.rules.sloppy { Nodes::first(self.nodes.into()) } else { self.list(key).collect() };
+            if self.rules.is_sloppy() { Nodes::first(self.nodes.into()) } else { self.list(key).collect() };
         Readiness::with_quorum(self.can_complete(level, key, check.reached), peers)
     }
 
-    fn forge(message: &mut Message, value: Value) {
-        message.forge(value);
-    }
-
-    fn carries(message: &Message, each: &mut dyn FnMut(OpId)) {
-        if let Message::Exchange(given, _) = message {
-            given.iter().flat_map(|(_, content)| content.cells()).for_each(|cell| each(cell.op));
-        }
-    }
-
-    fn label(message: &Message) -> Label {
-        message.label()
-    }
-
-    fn caption(message: &Message) -> Option<Caption> {
-        captions::caption(message)
-    }
-
-    fn request_caption(call: Call, token: &Token) -> Option<Caption> {
-        captions::request(call, token)
-    }
-
-    fn lane(&self, key: Key) -> Lane {
-        let waits = self.delayed.values().any(|delayed| delayed.request.call.key() == key);
-        let caption = match self.disk.copies.get(&key) {
-            _ if waits => Some(Caption::new(Topic::Plain, "commit wait", "wait")),
-            Some(Content::Siblings(siblings)) => captions::with_vector(siblings),
-            _ => None,
-        };
-        let tree = self.trees.as_ref().map(|trees| trees.levels(ring::start(key, self.nodes)));
-        Lane { caption, tree: tree.unwrap_or_default(), ..Lane::default() }
-    }
-
-    fn timer_label(timer: Timer) -> u8 {
-        match timer {
-            Timer::WriteDeadline(_) => 0,
-            Timer::ReadDeadline(_) => 1,
-            Timer::Silence(_) => 2,
-            Timer::Handoff(_) => 3,
-            Timer::Compare => 4,
-            Timer::Tombstone(_) => 5,
-            Timer::CommitWait(_) => 6,
-        }
-    }
-
     fn view(&self, view: &mut ReplicaView) {
-        view.role = "replica";
-        for (&key, content) in self.disk.copies.as_map() {
-            content.view(key, &mut view.keys);
-        }
-    }
-
-    fn inspect(&self, inspection: &mut Inspection) {
-        self.fill_inspection(inspection);
+        self.show(view);
     }
 
     fn keeps_key(&self, key: Key) -> bool {
         self.holds(self.me, key)
     }
 
-    fn keeps(&self, written: &Written) -> bool {
+    fn keeps(&self, written: &Written, place: Place) -> bool {
+        if place == Place::Memory {
+            // It may still be sending the write to others, or repairing stale replicas after a read.
+            return self.writes.contains_key(&written.op)
+                || self.reads.values().any(|read| read.found(written));
+        }
         let Disk { copies, hints, handed_on, .. } = &self.disk;
         let for_others = hints.as_map().iter().filter(|((_, key), _)| *key == written.key);
         let kept = copies.get(&written.key).into_iter().chain(handed_on.get(&written.key));
         kept.chain(for_others.map(|(_, hint)| &hint.content)).any(|content| content.keeps(written))
             || self.disk.expired.get(&written.key).is_some_and(|expired| expired.keeps(written))
                 && !self.is_undeleted(written.key)
-    }
-
-    /// It may still be sending the write to others, or repairing stale replicas after a read.
-    fn remembers(&self, written: &Written) -> bool {
-        self.writes.contains_key(&written.op) || self.reads.values().any(|read| read.found(written))
     }
 
     fn footprint(&self) -> usize {

@@ -12,15 +12,13 @@ use std::rc::Rc;
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::Durable;
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId};
 
-use super::content::{Content, Versions};
+use super::content::Content;
 use super::levels::Level;
-use super::rules::{Rules, regions};
-use super::{Disk, Quorum, ring};
+use super::{Disk, Quorum, Settings, Versions, ring};
 use crate::parts::request_memory::RequestMemory;
 use crate::portable::{Parcels, Part, Portable};
+use crate::prelude::*;
 
 #[derive(Clone, Debug, Hash)]
 pub enum Parcel {
@@ -37,10 +35,10 @@ impl Portable for Quorum {
     /// nodes must include a read quorum of every key, so that they have every acknowledged write and tolerate
     /// as many wiped disks as a read does. If the coordinator accepts too few replies, or if quorums are
     /// sloppy or counted by region, all nodes are sealed, because a write may be on only one.
-    fn sealed_by(parameters: &[u64], members: u16) -> u16 {
-        let rules = Rules::of(parameters, members);
+    fn sealed_by(settings: &Settings, members: u16) -> u16 {
+        let rules = settings.fitted(members).rules;
         let (Level::Any(r), Level::Any(w), false) =
-            (rules.reads, rules.writes, rules.accepts || rules.sloppy)
+            (rules.read_level(), rules.write_level(), rules.accepts() || rules.is_sloppy())
         else {
             return members;
         };
@@ -100,11 +98,11 @@ impl Portable for Quorum {
     fn unpack(
         me: NodeId,
         members: u16,
-        parameters: &[u64],
+        settings: &Settings,
         generation: u32,
         parcels: &Parcels<Self>,
     ) -> Disk {
-        let (n, regions) = (Rules::of(parameters, members).n, regions(parameters, members));
+        let Settings { rules, regions } = settings.fitted(members);
         let mut disk = Disk::default();
         disk.generation.set(generation);
         let mut last = 0;
@@ -114,7 +112,7 @@ impl Portable for Quorum {
                 (Some(key), Parcel::Content(content)) => {
                     let newest = content.newest().map_or(0, |cell| cell.version.counter);
                     last = last.max(newest);
-                    if ring::covers(ring::start(key, members), me, n, members, &regions) {
+                    if ring::covers(ring::start(key, members), me, rules.n, members, &regions) {
                         disk.copies.insert(key, content.clone());
                     } else {
                         elsewhere.insert(key, content.clone());
@@ -144,7 +142,7 @@ impl Portable for Quorum {
 
     fn completes(&self, call: Call, reached: Nodes) -> bool {
         let (key, is_read) = (call.key(), matches!(call, Call::Read { .. }));
-        let level = if is_read { self.rules.reads } else { self.rules.writes };
+        let level = if is_read { self.rules.read_level() } else { self.rules.write_level() };
         self.can_complete(level, key, reached)
     }
 }

@@ -1,5 +1,6 @@
 //! How the lab and the command line present leaderless quorum replication.
 
+use super::Note;
 use crate::profile::alternatives::{Aim, KEEP_BOTH, KEEP_LAST, offer};
 use crate::profile::recovery::{Mechanism, MessageRole, NoteRole, Recovery};
 use crate::profile::{CostValue, Counted, Offered, Preset, PresetValue, Profile, WriteCost};
@@ -14,7 +15,10 @@ const RECOVERY: Recovery = Recovery {
         ("Handoff", MessageRole::Repair(Mechanism::HintedHandoff)),
         ("Exchange", MessageRole::Repair(Mechanism::AntiEntropy)),
     ],
-    notes: &[("hint stored", NoteRole::ChangedHints), ("hint handed over", NoteRole::ChangedHints)],
+    notes: &[
+        (Note::HintStored.name(), NoteRole::ChangedHints),
+        (Note::HintDelivered.name(), NoteRole::ChangedHints),
+    ],
     ..Recovery::NONE
 };
 
@@ -34,6 +38,7 @@ pub(crate) static PROFILE: Profile = Profile {
         },
         Preset {
             id: "quorum",
+            comparison_rank: Some(40),
             phrase: "leaderless (majority quorums)",
             explanation: "Reads and writes each wait for a majority of the replicas, so they always overlap.",
             system: "Cassandra with QUORUM",
@@ -48,6 +53,7 @@ pub(crate) static PROFILE: Profile = Profile {
         },
         Preset {
             id: "one",
+            comparison_rank: Some(70),
             phrase: "leaderless (R = W = 1)",
             explanation: "Eventually consistent: one replica is enough for a read or a write, so reads can be stale.",
             system: "Cassandra with ONE",
@@ -100,12 +106,7 @@ pub(crate) static PROFILE: Profile = Profile {
         },
     ],
     scaled_timeouts: &[("timeout", 8)],
-    why_not_guaranteed: super::contract::why_not_guaranteed,
     advanced_parameters: &["hints"],
-    at_levels: Some(|parameters, nodes, read, write| {
-        super::rules::set_levels(parameters, nodes, [read, write]);
-        Ok(())
-    }),
     flaws: super::Flaw::ALL,
     replication_messages: &["Store", "Repair", "Handoff", "Exchange"],
     alternatives: &[

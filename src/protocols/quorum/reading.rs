@@ -1,19 +1,14 @@
 //! The coordinator's side of a read: it fetches the key from the replicas, responds with the newest value or
 //! the siblings, and repairs stale replicas.
 
-use netsplit_sim::ids::{Key, NodeId, OpId};
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{Answer, Context, Request, TimerId};
-use netsplit_watch_macro::watched;
+use netsplit_sim::collections::node_set::Nodes;
 
-use super::about::{NOTE_GAVE_UP, NOTE_REPAIRED};
 use super::commit_wait::Delayed;
-use super::content::{Content, Versions};
+use super::content::Content;
 use super::levels::Level;
 use super::writing::Asker;
-use super::{Flaw, Message, Quorum, Timer};
-use crate::texts;
-use netsplit_sim::collections::node_set::Nodes;
+use super::{Flaw, Message, Note, Quorum, Timer, Versions};
+use crate::prelude::*;
 
 #[derive(Clone)]
 pub(super) struct Read {
@@ -42,7 +37,7 @@ impl Quorum {
         }
         let level = self.rules.level(request);
         if !self.can_coordinate(level, key) {
-            return context.reply(request, Answer::Refused(texts::NO_LOCAL_REPLICA));
+            return context.reply(request, Answer::Refused(Reason::NoLocalReplica));
         }
         let mut asked = Nodes::default();
         let mut replies = Vec::new();
@@ -50,11 +45,11 @@ impl Quorum {
             asked.insert(self.me);
             replies.push((self.me, self.local(key)));
         }
-        let may_ask_more = self.rules.asks_minimum || self.rules.sloppy;
+        let may_ask_more = self.rules.asks_minimum() || self.rules.is_sloppy();
         let deadline = context.set_timer(self.rules.timeout, Timer::ReadDeadline(op));
         let silence = may_ask_more.then(|| context.set_timer(self.rules.silence, Timer::Silence(op)));
         self.reads.insert(op, Read { request, replies, asked, answered: false, deadline, silence });
-        let first = if self.rules.asks_minimum { level } else { Level::Any(self.rules.n) };
+        let first = if self.rules.asks_minimum() { level } else { Level::Any(self.rules.n) };
         self.send_fetches(op, first, context);
         self.ask_fallbacks(op, self.need_fallbacks(level, key, context).count() as usize, context);
         self.finish_read(op, context);
@@ -136,11 +131,11 @@ impl Quorum {
     pub(super) fn read_deadline(&mut self, op: OpId, context: &mut Context<'_, Self>) {
         let Some(read) = self.reads.get(&op) else { return };
         if !read.answered {
-            context.note(NOTE_GAVE_UP);
-            if self.rules.accepts {
+            context.note(Note::TimedOut);
+            if self.rules.accepts() {
                 self.answer_read(op, context);
             } else {
-                context.reply(read.request, Answer::Refused(texts::FEWER_THAN_R));
+                context.reply(read.request, Answer::Refused(Reason::NoReadQuorum));
             }
         }
         self.close_read(op, context);
@@ -156,7 +151,7 @@ impl Quorum {
         }
         let silent = (read.asked.count() as usize).saturating_sub(read.replies.len());
         let more = self.send_fetches(op, Level::Any(self.rules.n), context)
-            || (self.rules.sloppy && self.ask_fallbacks(op, silent, context));
+            || (self.rules.is_sloppy() && self.ask_fallbacks(op, silent, context));
         if let Some(read) = self.reads.get_mut(&op).filter(|_| more) {
             read.silence = Some(context.set_timer(self.rules.silence, Timer::Silence(op)));
         }
@@ -193,7 +188,7 @@ impl Quorum {
             context.cancel_timer(silence);
         }
         let key = read.request.call.key();
-        let Some(best) = self.merge_replies(&read.replies).filter(|_| self.rules.repairs) else { return };
+        let Some(best) = self.merge_replies(&read.replies).filter(|_| self.rules.repairs()) else { return };
         let mut repaired = false;
         for (node, content) in read.replies {
             if content.as_ref() == Some(&best) || !self.holds(node, key) {
@@ -207,7 +202,7 @@ impl Quorum {
             }
         }
         if repaired {
-            context.note(NOTE_REPAIRED);
+            context.note(Note::ReadRepaired);
         }
     }
 

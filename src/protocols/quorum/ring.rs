@@ -5,7 +5,7 @@ use std::hash::Hasher;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::ids::{Key, NodeId};
 
-use crate::parts::regions::Regions;
+use netsplit_sim::regions::Regions;
 
 /// The ring position at which a key's preference list starts, from a hash of the key.
 pub(super) fn start(key: Key, nodes: u16) -> u16 {
@@ -67,7 +67,7 @@ mod tests {
     #[test]
     fn every_region_gets_its_share() {
         // Nodes 0, 2 and 4 are in one region, and nodes 1 and 3 are in another.
-        let regions = Regions::behind(&crate::parts::regions::words(&[0, 1, 0, 1, 0], &[2, 1]), 0, 5);
+        let regions = Regions::new(&[0, 1, 0, 1, 0], &[2, 1]);
         assert_eq!(regions.replicas(), Some(3));
         let listed = |start| list(start, 3, 5, &regions).map(|node| node.0).collect::<Vec<_>>();
         assert_eq!([listed(0), listed(1), listed(3)], [[0, 1, 2], [1, 2, 4], [3, 4, 0]]);

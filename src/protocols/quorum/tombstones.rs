@@ -4,19 +4,17 @@
 //! arrives too late still removes older values, and is then discarded. Afterwards the replica can't tell a deleted value from
 //! a write that it missed, so it accepts that value from read repair, a hint or anti-entropy.
 
-use netsplit_sim::ids::{Key, Value};
-use netsplit_sim::protocol::Context;
-use netsplit_sim::time::Span;
-use netsplit_watch_macro::watched;
-
-use super::about::{NOTE_EXPIRED, NOTE_UNDELETED};
-use super::{Quorum, SHORTEST_WAIT, Timer, ring};
+use super::{Note, Quorum, SHORTEST_WAIT, Timer, ring};
+use crate::prelude::*;
 
 #[watched]
 impl Quorum {
     /// If the key is deleted, discards its tombstone or sets a timer to do so.
     pub(super) fn expire(&mut self, key: Key, context: &mut Context<'_, Self>) {
-        let (Some(lifetime), Some(held)) = (self.rules.tombstone, self.disk.copies.get(&key)) else { return };
+        let (Some(lifetime), Some(held)) = (self.rules.tombstone_lifetime(), self.disk.copies.get(&key))
+        else {
+            return;
+        };
         let is_deleted = held.cells().all(|cell| cell.value == Value::TOMBSTONE);
         let Some(tombstone) = held.newest().filter(|_| is_deleted) else { return };
         let left = (tombstone.version.counter + lifetime.0).saturating_sub(context.clock().0);
@@ -31,11 +29,11 @@ impl Quorum {
         self.disk.expired.insert(key, expired);
         self.disk.copies.remove(&key);
         self.sync(context);
-        context.note(NOTE_EXPIRED);
+        context.note(Note::TombstoneExpired);
     }
 
     pub(super) fn expire_all(&mut self, context: &mut Context<'_, Self>) {
-        if self.rules.tombstone.is_some() {
+        if self.rules.tombstone_lifetime().is_some() {
             for key in self.disk.copies.as_map().keys().copied().collect::<Vec<_>>() {
                 self.expire(key, context);
             }
@@ -52,7 +50,7 @@ impl Quorum {
 
     pub(super) fn report_undelete(&self, key: Key, context: &mut Context<'_, Self>) {
         if let Some(expired) = self.disk.expired.get(&key).filter(|_| self.is_undeleted(key)) {
-            context.note(NOTE_UNDELETED);
+            context.note(Note::Undeleted);
             expired.cells().for_each(|cell| context.undeletes(cell.op));
         }
     }

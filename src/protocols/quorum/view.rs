@@ -1,26 +1,34 @@
-//! The state that the Node state panel shows.
+//! The state that the map and the Node state panel show.
 
-use netsplit_sim::frame::{Column, Fact, Inspection, Shape, TableView};
-use netsplit_sim::ids::{Endpoint, Key};
+use netsplit_sim::frame::{Column, Fact, Shape, TableView};
+use netsplit_sim::ids::Endpoint;
 
-use super::Quorum;
-use super::content::{Content, Siblings, Versions};
+use super::content::{Content, Siblings};
 use super::levels::Level;
+use super::{Quorum, Versions};
 use crate::describe::{key_name, timestamp, value_name};
+use crate::prelude::*;
 
 impl Quorum {
-    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
+    pub(super) fn show(&self, view: &mut ReplicaView) {
+        view.role = "replica";
+        for (&key, content) in self.disk.copies.as_map() {
+            content.view(key, &mut view.keys);
+        }
+    }
+
+    pub(super) fn inspect(&self, inspection: &mut Inspection) {
         let rules = &self.rules;
         inspection.versions = Some(self.version_column());
         inspection.columns.extend((rules.versions == Versions::Vectors).then(|| self.vector_column()));
         inspection.columns.push(self.write_column());
-        inspection.columns.extend((rules.sloppy || rules.keeps_hints).then(|| self.hint_column()));
+        inspection.columns.extend((rules.is_sloppy() || rules.hints).then(|| self.hint_column()));
         let level = |level| match level {
             Level::Any(count) => count.to_string(),
             Level::LocalQuorum => "LOCAL_QUORUM".to_owned(),
             Level::EachQuorum => "EACH_QUORUM".to_owned(),
         };
-        let all = format!("{}, {}, {}", rules.n, level(rules.reads), level(rules.writes));
+        let all = format!("{}, {}, {}", rules.n, level(rules.read_level()), level(rules.write_level()));
         inspection.fields.push(("N, R, W", all));
         inspection.fields.push(("writes in progress", self.writes.len().to_string()));
         inspection.fields.push(("reads in progress", self.reads.len().to_string()));

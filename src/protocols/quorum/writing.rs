@@ -1,26 +1,23 @@
 //! The coordinator's side of a write: it assigns a version and sends the write to the replicas, until W of
 //! them have stored it. With a sloppy quorum, fallback nodes stand in for replicas that don't respond.
 
-use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, OpId, Value, Version};
-use netsplit_sim::protocol::{Answer, Context, Request, TimerId, Token};
+use netsplit_sim::collections::node_set::Nodes;
+use netsplit_sim::protocol::Token;
 
-use super::about::{NOTE_GAVE_UP, NOTE_SLOPPY_WRITE};
 use super::commit_wait::Delayed;
-use super::content::{Content, MAX_SIBLINGS, Sibling, Siblings, Versions};
+use super::content::{Content, MAX_SIBLINGS, Sibling, Siblings};
 use super::levels::Level;
-use super::{Flaw, Message, Quorum, Timer};
+use super::{Flaw, Message, Note, Quorum, Refusal, Timer, Versions};
+use crate::parts;
 use crate::parts::request_memory::Remembered;
 use crate::parts::store::Cell;
 use crate::parts::version_vector::{Actor, Dot, Seen};
-use crate::texts;
-use netsplit_sim::collections::node_set::Nodes;
+use crate::prelude::*;
 
-const TOO_OLD: Answer = Answer::Unknown(texts::TOO_OLD);
-const TOO_MANY: Answer = Answer::Refused(texts::TOO_MANY_SIBLINGS);
+const TOO_OLD: Answer = Answer::Unknown(parts::Refusal::TooOld.reason());
+const TOO_MANY: Answer = Answer::Refused(Refusal::TooManySiblings.reason());
 
 /// The recipient of a write's response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,7 +74,7 @@ impl Quorum {
         }
         let key = request.call.key();
         if !self.can_coordinate(self.rules.level(request), key) {
-            return Self::respond(asker, request, Answer::Refused(texts::NO_LOCAL_REPLICA), None, context);
+            return Self::respond(asker, request, Answer::Refused(Reason::NoLocalReplica), None, context);
         }
         match self.disk.memory.of(op) {
             Remembered::Refused => Self::respond(asker, request, TOO_MANY, None, context),
@@ -109,7 +106,7 @@ impl Quorum {
             }
             Remembered::New if asker == Asker::Client => self.relay(request, token, context),
             Remembered::New => {
-                let answer = Answer::Unknown(texts::FORWARDED_TO_NON_REPLICA);
+                let answer = Answer::Unknown(Refusal::ForwardedToNonReplica.reason());
                 Self::respond(asker, request, answer, None, context);
             }
         }
@@ -180,7 +177,7 @@ impl Quorum {
             self.keep(key, &content, context);
             confirmed.insert(self.me);
         }
-        let may_ask_more = self.rules.asks_minimum || self.rules.sloppy;
+        let may_ask_more = self.rules.asks_minimum() || self.rules.is_sloppy();
         let write = Write {
             asker,
             request,
@@ -196,7 +193,7 @@ impl Quorum {
         };
         self.writes.insert(op, write);
         let first =
-            if self.rules.asks_minimum { self.rules.level(request) } else { Level::Any(self.rules.n) };
+            if self.rules.asks_minimum() { self.rules.level(request) } else { Level::Any(self.rules.n) };
         self.send_stores(op, first, context);
         self.send_to_fallbacks(op, self.need_fallbacks(self.rules.level(request), key, context), context);
         self.finish_write(op, context);
@@ -207,7 +204,7 @@ impl Quorum {
     fn send_stores(&mut self, op: OpId, level: Level, context: &mut Context<'_, Self>) -> bool {
         let Some(write) = self.writes.get(&op) else { return false };
         let (mut asked, before) = (write.asked, write.asked);
-        let (key, needs_hint) = (write.key(), self.rules.sloppy || self.rules.keeps_hints);
+        let (key, needs_hint) = (write.key(), self.rules.is_sloppy() || self.rules.hints);
         for node in self.next_replicas(op, level, key, asked, needs_hint, context) {
             asked.insert(node);
             context.send(node, self.writes[&op].store(None));
@@ -252,7 +249,7 @@ impl Quorum {
         // With hints of either kind, the write stays open after it is acknowledged, until each replica that was
         // asked has stored it or has a fallback node that has.
         let waits = |node: &NodeId| write.asked.contains(*node) && !write.is_covered(*node);
-        let open = (self.rules.sloppy || self.rules.keeps_hints) && self.list(key).any(|node| waits(&node));
+        let open = (self.rules.is_sloppy() || self.rules.hints) && self.list(key).any(|node| waits(&node));
         if write.answered && !open {
             self.close_write(op, context);
         }
@@ -274,7 +271,7 @@ impl Quorum {
         write.silence = None;
         let (answered, asked) = (write.answered, write.asked);
         let asked_more = !answered && self.send_stores(op, Level::Any(self.rules.n), context);
-        let more = asked_more || (self.rules.sloppy && self.send_to_fallbacks(op, asked, context));
+        let more = asked_more || (self.rules.is_sloppy() && self.send_to_fallbacks(op, asked, context));
         if let Some(write) = self.writes.get_mut(&op).filter(|_| more) {
             write.silence = Some(context.set_timer(self.rules.silence, Timer::Silence(op)));
         }
@@ -308,7 +305,7 @@ impl Quorum {
             }
         }
         if !pairs.is_empty() {
-            context.note(NOTE_SLOPPY_WRITE);
+            context.note(Note::SloppyWrite);
         }
         !pairs.is_empty()
     }
@@ -316,12 +313,12 @@ impl Quorum {
     pub(super) fn write_deadline(&mut self, op: OpId, context: &mut Context<'_, Self>) {
         if let Some(relay) = self.relays.remove(&op) {
             context.cancel_timer(relay.silence);
-            context.note(NOTE_GAVE_UP);
-            let answer = Answer::Unknown(texts::NO_OWNER);
+            context.note(Note::TimedOut);
+            let answer = Answer::Unknown(Reason::NoReplicaResponded);
             context.reply(relay.request, answer);
         }
         let Some(write) = self.close_write(op, context) else { return };
-        if self.rules.keeps_hints {
+        if self.rules.hints {
             for owner in write.asked.iter().filter(|node| !write.is_covered(*node)) {
                 self.keep_hint(owner, write.key(), &write.content, context);
             }
@@ -329,11 +326,11 @@ impl Quorum {
         if write.answered {
             return;
         }
-        context.note(NOTE_GAVE_UP);
-        let answer = if self.rules.accepts {
+        context.note(Note::TimedOut);
+        let answer = if self.rules.accepts() {
             Answer::Written(write.version)
         } else {
-            Answer::Unknown(texts::FEWER_THAN_W)
+            Answer::Unknown(Reason::NoWriteQuorum)
         };
         self.commit_wait(
             Delayed { asker: write.asker, request: write.request, answer, token: write.token },

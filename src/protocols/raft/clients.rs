@@ -1,15 +1,9 @@
 //! Client requests: how they reach the leader, and how they wait if there is none (paper, section 8; thesis,
 //! chapter 6).
 
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::protocol::{Answer, HealthCheck, Readiness, Request};
-use netsplit_watch_macro::watched;
-
-use super::about::{ReadMode, Routing};
-use super::{Ctx, Message, Raft, Role, Timer, What, note};
+use super::{Ctx, Message, Note, Raft, ReadMode, Role, Routing, Timer, What};
 use crate::parts::state_machine::NO_SETS;
-use crate::texts;
+use crate::prelude::*;
 
 /// How many times a request is forwarded before a node holds it. Two nodes may each believe that the other is
 /// the leader, and must not pass the request back and forth forever.
@@ -95,7 +89,7 @@ impl Raft {
             return;
         }
         self.held.push((request, hops));
-        context.note(note::HELD);
+        context.note(Note::Held);
         context.set_timer(self.settings.timeout + self.settings.spread, Timer::GiveUp(request.op));
     }
 
@@ -112,8 +106,8 @@ impl Raft {
         let Some(place) = self.held.iter().position(|(held, _)| held.op == op) else { return };
         let (request, _) = self.held.remove(place);
         let answer = match request.call {
-            Call::Read { .. } => Answer::Refused(texts::NO_LEADER),
-            _ => Answer::Unknown(texts::NO_LEADER),
+            Call::Read { .. } => Answer::Refused(Reason::NoLeader),
+            _ => Answer::Unknown(Reason::NoLeader),
         };
         context.reply(request, answer);
     }

@@ -1,57 +1,67 @@
 //! The guarantees of Raft with given settings.
 
-use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
-
-use super::about::{ReadMode, Settings, first_members};
+use super::{ReadMode, Settings};
 use crate::describe::tolerance as of;
+use crate::guarantees::AtLevels;
+use crate::prelude::*;
 
-/// See [`crate::profile::Profile::why_not_guaranteed`].
-pub(super) fn why_not_guaranteed(parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
-    Some(match promise {
-        Promise::ReadAtomic => return None,
-        _ if Settings::read(parameters).reads == ReadMode::Any => {
-            "Any replica can serve reads, and a follower may not have applied the latest write yet."
+impl Guarantees for Settings {
+    const AT_LEVELS: Option<AtLevels<Self>> = Some(|settings, _nodes, read, write| {
+        if matches!(write, Level::One | Level::All) {
+            return Err("Raft acknowledges every write once a majority has stored it.");
         }
-        _ => {
-            "Leader stickiness is off, so a new leader can be elected while the old one still serves reads on its lease."
+        if read == Level::All {
+            return Err("Raft serves a read from one replica, or confirms it with a majority.");
         }
-    })
-}
+        settings.reads = settings.read_mode(read);
+        Ok(())
+    });
 
-pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
-    vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add, CallKind::Delete]
-}
-
-pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
-    let members = first_members(parameters, nodes);
-    let majority = (members / 2 + 1) as u16;
-    let settings = Settings::read(parameters);
-    // A lease relies on leader stickiness: no node may be elected while its voters still hear the leader.
-    let lease = settings.reads == ReadMode::Lease && settings.leader_stickiness;
-    let anywhere = settings.reads == ReadMode::Any;
-    let stale = anywhere || (settings.reads == ReadMode::Lease && !lease);
-    // Any group of this size plus the spare nodes contains a majority of the members.
-    let spare = nodes - members as u16;
-    let mut promises = Vec::new();
-    if !stale {
-        promises.extend([Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads]);
+    fn contract(&self, nodes: u16) -> Contract {
+        let members = self.first_members(nodes);
+        let majority = members / 2 + 1;
+        // A lease relies on leader stickiness: no node may be elected while its voters still hear the leader.
+        let lease = self.reads == ReadMode::Lease && self.keep_leader;
+        let anywhere = self.reads == ReadMode::Any;
+        let stale = anywhere || (self.reads == ReadMode::Lease && !lease);
+        // Any group of this size plus the spare nodes contains a majority of the members.
+        let spare = nodes - members;
+        let mut promises = Vec::new();
+        if !stale {
+            promises.extend([Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads]);
+        }
+        promises.extend([Promise::NoLostWrites, Promise::Converges]);
+        Contract {
+            consistency: if stale { Consistency::Eventual } else { Consistency::Linearizable },
+            durability: "An acknowledged write is on the disks of a majority of the replicas.",
+            reads: if anywhere { Needs::Any(1) } else { Needs::Any(majority + spare) },
+            writes: Needs::Any(majority + spare),
+            promises,
+            tolerances: tolerances(lease, self),
+            overwrites: false,
+            by_hand: Vec::new(),
+        }
     }
-    promises.extend([Promise::NoLostWrites, Promise::Converges]);
-    Contract {
-        consistency: if stale { Consistency::Eventual } else { Consistency::Linearizable },
-        durability: "An acknowledged write is on the disks of a majority of the replicas.",
-        reads: if anywhere { Needs::Any(1) } else { Needs::Any(majority + spare) },
-        writes: Needs::Any(majority + spare),
-        promises,
-        tolerances: tolerances(lease, &settings),
-        overwrites: false,
-        by_hand: Vec::new(),
+
+    fn calls(&self) -> Vec<CallKind> {
+        vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add, CallKind::Delete]
+    }
+
+    fn why_not_guaranteed(&self, _nodes: u16, promise: Promise) -> Option<&'static str> {
+        Some(match promise {
+            Promise::ReadAtomic => return None,
+            _ if self.reads == ReadMode::Any => {
+                "Any replica can serve reads, and a follower may not have applied the latest write yet."
+            }
+            _ => {
+                "Leader stickiness is off, so a new leader can be elected while the old one still serves reads on its lease."
+            }
+        })
     }
 }
 
 fn tolerances(lease: bool, settings: &Settings) -> Vec<Tolerance> {
-    let checks = settings.checks_quorum;
+    let checks = settings.check_quorum;
     vec![
         of(
             Fault::Cut,

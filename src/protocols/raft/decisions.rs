@@ -8,12 +8,9 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use netsplit_sim::digest::Digest;
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Protocol;
-use netsplit_sim::time::Span;
 
-use super::about::command;
-use super::{Campaign, Ctx, Disk, Flaw, Members, Message, Raft, Snapshot, What};
+use super::{Campaign, Command, Ctx, Disk, Flaw, Members, Message, Raft, Settings, Snapshot, What};
+use crate::prelude::*;
 
 #[derive(Clone, Debug)]
 pub struct Decision {
@@ -57,15 +54,10 @@ impl Message {
 impl Raft {
     /// Boots a node with pre-vote, leader stickiness and check quorum. An election follows four missed heartbeats.
     pub(crate) fn embedded(me: NodeId, nodes: u16, heartbeat: Span, flaw: Flaw, disk: Disk) -> Self {
-        let value = |parameter: &netsplit_sim::protocol::Parameter| match parameter.id {
-            "timeout" => heartbeat.0 * 4,
-            "spread" => heartbeat.0 * 2,
-            "heartbeat" => heartbeat.0,
-            "snapshot" => 0,
-            "flaw" => flaw as u64,
-            _ => parameter.range.default_value(nodes),
-        };
-        Self::boot(me, nodes, &super::about::parameters().iter().map(value).collect::<Vec<_>>(), disk)
+        let (timeout, spread) = (heartbeat * 4, heartbeat * 2);
+        let settings =
+            Settings { timeout, spread, heartbeat, snapshot: 0, flaw, ..Settings::defaults(nodes) };
+        Self::boot(me, nodes, &settings, disk)
     }
 
     /// Starts the first election without waiting for a timeout.
@@ -94,7 +86,7 @@ impl Raft {
     /// Adds or removes a member, unless another change is still in progress. This node must be the leader.
     pub(crate) fn set_member(&mut self, node: NodeId, is_member: bool, context: Ctx<'_, '_>) {
         if self.unfinished_change().is_none() {
-            self.command(if is_member { command::ADD } else { command::REMOVE }, node, false, context);
+            self.command(if is_member { Command::Add } else { Command::Remove }, node, false, context);
         }
     }
 }

@@ -7,9 +7,9 @@
 
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::Leaderless;
-use netsplit_sim::ids::NodeId;
 
 use super::{Members, Raft, Role};
+use crate::prelude::*;
 
 /// How far a node would get in an election.
 struct Chance<'a> {
@@ -40,7 +40,7 @@ pub(super) fn why<'a>(
     // Without pre-vote and leader stickiness, a node that can't hear the leader draws others into its
     // elections.
     let disturbed = |server: &Raft, leader: &Raft| {
-        let calm = server.settings.pre_vote || server.settings.leader_stickiness;
+        let calm = server.settings.prevote || server.settings.keep_leader;
         !calm && running().any(|other| !hears(other, leader) && carries(other.me, server.me))
     };
     let those = |some: Members, hold: &dyn Fn(&Raft) -> bool| -> Members {
@@ -52,7 +52,7 @@ pub(super) fn why<'a>(
         return None;
     }
     // With check quorum, a leader without a majority soon steps down, so it doesn't prevent an election.
-    let stay = leaders().filter(|leader| !leader.settings.checks_quorum && !disturbed(leader, leader));
+    let stay = leaders().filter(|leader| !leader.settings.check_quorum && !disturbed(leader, leader));
     let stay: Vec<&Raft> = stay.collect();
     let is_held =
         |server: &Raft| stay.iter().any(|leader| hears(server, leader) && !disturbed(server, leader));
@@ -69,7 +69,7 @@ pub(super) fn why<'a>(
         let willing = those(reached, &|voter| newest[voter.me.index()] <= newness);
         let stands = !held.contains(server.me);
         let free = those(willing, &|voter| {
-            let refuses = server.settings.pre_vote || voter.settings.leader_stickiness;
+            let refuses = server.settings.prevote || voter.settings.keep_leader;
             stands && !(refuses && held.contains(voter.me))
         });
         Chance { server, reached, willing, free }

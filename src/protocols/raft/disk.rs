@@ -1,16 +1,14 @@
 //! The state that survives a crash: the term, the vote, the log and the snapshot.
 
-use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
 pub use netsplit_sim::collections::node_set::Nodes as Members;
-use netsplit_sim::durable::{Durable, Kept};
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{NodeId, OpId};
+use netsplit_sim::durable::Durable;
 
 use super::Decision;
 use crate::parts::log::Log;
 use crate::parts::state_machine::StateMachine;
+use crate::prelude::*;
 
 /// The persistent state of figure 2, and the snapshot of section 7. The log begins where the snapshot ends.
 #[derive(Clone, Default)]

@@ -1,11 +1,8 @@
 //! Leader election: timeouts, pre-votes and votes (paper, sections 5.2 and 5.4.1; thesis, sections 3.4, 4.2.3
 //! and 9.6).
 
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::time::Span;
-use netsplit_watch_macro::watched;
-
-use super::{Campaign, Ctx, Entry, Flaw, Members, Message, Peer, Raft, Role, Shortfall, Timer, What, note};
+use super::{Campaign, Ctx, Entry, Flaw, Members, Message, Note, Peer, Raft, Role, Shortfall, Timer, What};
+use crate::prelude::*;
 use crate::texts;
 
 #[watched]
@@ -53,14 +50,14 @@ impl Raft {
 
     pub(super) fn on_election_timeout(&mut self, context: Ctx<'_, '_>) {
         match self.role {
-            Role::Candidate => context.note(note::SPLIT_VOTE),
-            Role::PreCandidate => context.note(note::PRE_VOTE_LOST),
+            Role::Candidate => context.note(Note::SplitVote),
+            Role::PreCandidate => context.note(Note::PreVoteLost),
             Role::Follower | Role::Leader => {}
         }
         if !self.may_campaign() {
             self.stop_requesting_votes(context);
             self.role = Role::Follower;
-        } else if self.settings.pre_vote {
+        } else if self.settings.prevote {
             self.campaign(Campaign::Pre, context);
         } else {
             self.campaign(Campaign::Real, context);
@@ -78,7 +75,7 @@ impl Raft {
             self.disk.term.set(term);
             self.disk.voted_for.set(Some(self.me));
             context.sync();
-            context.note(note::CANDIDATE);
+            context.note(Note::BecameCandidate);
         }
         self.schedule_election(self.settings.timeout, context);
         self.kind = kind;
@@ -99,7 +96,7 @@ impl Raft {
             context.send(node, Message::RequestVote { term, last_index, last_term, kind });
         }
         self.stop_requesting_votes(context);
-        self.ask_timer = self.start_timer(self.settings.heartbeat, Timer::Ask, context);
+        self.ask_timer = self.start_timer(self.settings.capped_heartbeat(), Timer::Ask, context);
     }
 
     pub(super) fn stop_requesting_votes(&mut self, context: Ctx<'_, '_>) {
@@ -128,7 +125,7 @@ impl Raft {
         let stays_with_leader = (self.hears_leader || self.role == Role::Leader)
             && match kind {
                 Campaign::Pre => true,
-                Campaign::Real => self.settings.leader_stickiness,
+                Campaign::Real => self.settings.keep_leader,
                 Campaign::Transfer => false,
             };
         if kind != Campaign::Pre && term > self.term() && !stays_with_leader {
@@ -151,7 +148,7 @@ impl Raft {
             });
         }
         if can_vote && !up_to_date && !stays_with_leader {
-            context.note(note::LOG_TOO_OLD);
+            context.note(Note::LogTooOld);
         }
         if granted && kind != Campaign::Pre {
             self.disk.voted_for.set(Some(candidate));
@@ -207,7 +204,7 @@ impl Raft {
     }
 
     fn become_leader(&mut self, context: Ctx<'_, '_>) {
-        context.note(note::LEADER);
+        context.note(Note::BecameLeader);
         self.role = Role::Leader;
         self.leader = Some(self.me);
         self.stop_election_timer(context);

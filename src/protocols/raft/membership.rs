@@ -1,13 +1,11 @@
 //! Membership changes, one node at a time (thesis, chapter 4), leadership transfer (section 3.10) and the
 //! leader's quorum check (section 6.2).
 
-use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{MemberChange, NextStep};
 use netsplit_sim::time::Time;
-use netsplit_watch_macro::watched;
 
-use super::about::command;
-use super::{Campaign, Ctx, Flaw, Members, Message, Peer, Raft, Role, Timer, What, note};
+use super::{Campaign, Command, Ctx, Flaw, Members, Message, Note, Peer, Raft, Role, Timer, What};
+use crate::prelude::*;
 use crate::texts;
 
 /// How many rounds a joining node gets to catch up (thesis, section 4.2.1).
@@ -47,6 +45,7 @@ pub(super) struct Transfer {
 pub(super) fn next_step(
     replicas: &[Option<&Raft>],
     MemberChange { node, is_join, .. }: MemberChange,
+    _settled: Members,
 ) -> NextStep {
     let working = || replicas.iter().flatten();
     // A leader that has been replaced without knowing it may have an outdated configuration.
@@ -74,7 +73,13 @@ pub(super) fn next_step(
 impl Raft {
     /// Handles an operator's command, which only the leader can execute. A follower forwards it, unless it
     /// has already been forwarded once.
-    pub(super) fn command(&mut self, command: u8, target: NodeId, forwarded: bool, context: Ctx<'_, '_>) {
+    pub(super) fn command(
+        &mut self,
+        command: Command,
+        target: NodeId,
+        forwarded: bool,
+        context: Ctx<'_, '_>,
+    ) {
         match (self.role, self.leader) {
             (Role::Leader, _) => {}
             (_, Some(leader)) if !forwarded => {
@@ -89,13 +94,13 @@ impl Raft {
         let exists = target.0 < self.nodes && target.index() < Members::MOST;
         let busy = self.joining.is_some() || self.pending_removal.is_some();
         let reason = match command {
-            command::ADD if member => texts::IS_MEMBER,
-            command::ADD if !exists => texts::CANT_BE_MEMBER,
-            command::REMOVE | command::TRANSFER if !member => texts::IS_NOT_A_MEMBER,
-            command::REMOVE if self.members().count() == 1 => texts::LAST_MEMBER,
-            command::ADD | command::REMOVE if busy => texts::CHANGE_IN_PROGRESS,
-            command::ADD => return self.begin_joining(target, context),
-            command::REMOVE => {
+            Command::Add if member => texts::IS_MEMBER,
+            Command::Add if !exists => texts::CANT_BE_MEMBER,
+            Command::Remove | Command::Transfer if !member => texts::IS_NOT_A_MEMBER,
+            Command::Remove if self.members().count() == 1 => texts::LAST_MEMBER,
+            Command::Add | Command::Remove if busy => texts::CHANGE_IN_PROGRESS,
+            Command::Add => return self.begin_joining(target, context),
+            Command::Remove => {
                 self.pending_removal = Some(target);
                 self.try_changes(context);
                 if self.pending_removal.is_some() {
@@ -103,16 +108,15 @@ impl Raft {
                 }
                 return;
             }
-            command::TRANSFER if target == self.me => texts::LEADS_ALREADY,
-            command::TRANSFER if self.transfer.is_some() => texts::TRANSFER_IN_PROGRESS,
-            command::TRANSFER => return self.begin_transfer(target, context),
-            _ => texts::NO_SUCH_COMMAND,
+            Command::Transfer if target == self.me => texts::LEADS_ALREADY,
+            Command::Transfer if self.transfer.is_some() => texts::TRANSFER_IN_PROGRESS,
+            Command::Transfer => return self.begin_transfer(target, context),
         };
         Self::refuse(reason, context);
     }
 
     fn refuse(reason: &'static str, context: Ctx<'_, '_>) {
-        context.note(note::REFUSED);
+        context.note(Note::Refused);
         context.explain(reason);
     }
 
@@ -155,7 +159,7 @@ impl Raft {
     }
 
     fn begin_joining(&mut self, node: NodeId, context: Ctx<'_, '_>) {
-        context.note(note::JOINING);
+        context.note(Note::Joining);
         self.explain_wait(context);
         if self.leaving.is_some_and(|leaving| leaving.node == node) {
             self.leaving = None;
@@ -211,8 +215,8 @@ impl Raft {
         let quick = now.since(joining.began) < self.settings.timeout;
         if !quick && joining.rounds == MAX_CATCH_UP_ROUNDS {
             self.joining = None;
-            context.note(note::JOINING_FAILED);
-            context.explain(texts::TOO_SLOW);
+            context.note(Note::JoiningFailed);
+            context.explain_slow_join(texts::TOO_SLOW);
         } else if !quick {
             joining.rounds += 1;
             joining.target = end;
@@ -227,7 +231,7 @@ impl Raft {
     }
 
     pub(super) fn members_committed(&mut self, context: Ctx<'_, '_>) {
-        context.note(note::MEMBERS_CHANGED);
+        context.note(Note::MembersChanged);
         let last = self.configurations.iter().rposition(|(index, _)| *index <= self.committed);
         self.configurations.drain(..last.unwrap_or(0));
         if self.role != Role::Leader {
@@ -269,19 +273,19 @@ impl Raft {
         }
         if self.joining.is_some_and(|joining| joining.silent >= MAX_SILENT_TIMEOUTS) {
             self.joining = None;
-            context.note(note::JOINING_FAILED);
+            context.note(Note::JoiningFailed);
             context.explain(texts::NOT_RESPONDING);
         }
         let lacks_quorum = !self.members().majority_in(heard);
         if lacks_quorum && !self.lacks_quorum {
-            context.note(note::NO_QUORUM);
+            context.note(Note::LostMajority);
             let changes = self.pending_removal.is_some() || !self.is_config_committed();
-            if changes && !self.settings.checks_quorum {
+            if changes && !self.settings.check_quorum {
                 context.explain(texts::WAITS_FOR_MAJORITY);
             }
         }
         self.lacks_quorum = lacks_quorum;
-        if lacks_quorum && self.settings.checks_quorum {
+        if lacks_quorum && self.settings.check_quorum {
             self.become_follower(self.term(), context);
         } else {
             self.quorum_timer = self.start_timer(self.settings.timeout, Timer::Quorum, context);
@@ -303,7 +307,7 @@ impl Raft {
         {
             transfer.sent_timeout_now = true;
             self.reads.lease_revoked = true;
-            context.note(note::TRANSFER);
+            context.note(Note::Transfer);
             context.send(transfer.target, Message::TimeoutNow { term });
         }
     }
@@ -311,7 +315,7 @@ impl Raft {
     /// The target didn't take over in time, so this leader accepts requests again.
     pub(super) fn abandon_transfer(&mut self, context: Ctx<'_, '_>) {
         self.transfer = None;
-        context.note(note::TRANSFER_ABANDONED);
+        context.note(Note::TransferAbandoned);
         self.send_held(context);
     }
 

@@ -2,11 +2,10 @@
 
 use std::rc::Rc;
 
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{NodeId, Value, Version};
-use netsplit_sim::protocol::{Label, Request};
+use netsplit_sim::observe::caption::Caption;
 
-use super::disk::{Entry, Snapshot, What};
+use super::{Command, Entry, Snapshot, What, captions};
+use crate::prelude::*;
 
 /// Each of the paper's remote procedure calls is two messages here, and either can be lost, duplicated or
 /// delayed.
@@ -61,9 +60,38 @@ pub enum Message {
     },
     /// A follower forwards an operator's command to the leader.
     Command {
-        command: u8,
+        command: Command,
         target: NodeId,
     },
+}
+
+kinds! {
+    /// The trace tells a pre-vote from a vote, and a heartbeat from other appends.
+    #[derive(Clone, Copy, Debug)]
+    pub enum Kind {
+        /// A node that has lost contact with the leader checks whether it could win an election.
+        PreVote,
+        /// The sender says whether it would vote for the node that asked.
+        PreVoteReply,
+        /// A candidate asks for a vote.
+        RequestVote,
+        /// The sender says whether the candidate gets its vote.
+        Vote,
+        /// The leader sends log entries to a follower.
+        Append,
+        /// The leader is alive, and says how much of the log is committed.
+        Heartbeat,
+        /// The follower says how much of the log it has, or where its log differs.
+        Appended,
+        /// The leader sends its snapshot to a follower that is too far behind.
+        InstallSnapshot,
+        /// The leader tells a follower to start an election immediately, to transfer leadership.
+        TimeoutNow,
+        /// A follower forwards a client's request to the leader.
+        Forward,
+        /// A follower forwards an operator’s command to the leader.
+        Command,
+    }
 }
 
 /// Why a candidate asks for votes.
@@ -98,44 +126,66 @@ pub fn version(index: u64) -> Version {
     Version { counter: index, node: NodeId(0) }
 }
 
-pub(super) fn label(message: &Message) -> Label {
-    let plain = |kind, bytes| Label { kind, bytes, op: None, version: None };
-    match message {
-        Message::RequestVote { kind: Campaign::Pre, .. } => plain(0, 40),
-        Message::Vote { pre: true, .. } => plain(1, 40),
-        Message::RequestVote { .. } => plain(2, 40),
-        Message::Vote { .. } => plain(3, 40),
-        Message::Append { entries, .. } if entries.is_empty() => plain(5, 56),
-        Message::Append { entries, prev_index, .. } => {
-            let bytes = 56 + 40 * entries.len() as u32;
-            let (mut op, mut newest) = (None, None);
-            if let Some(Entry { what: What::Operation { op: last, call }, .. }) = entries.last() {
-                op = Some(*last);
-                let writes = !matches!(call, Call::Read { .. });
-                newest = writes.then(|| (call.key(), version(prev_index + entries.len() as u64)));
-            }
-            Label { kind: 4, bytes, op, version: newest }
-        }
-        Message::Appended { .. } => plain(6, 48),
-        Message::InstallSnapshot { snapshot, .. } => plain(7, 64 + snapshot.machine.wire_bytes()),
-        Message::TimeoutNow { .. } => plain(8, 40),
-        Message::Forward { request, .. } => Label { kind: 9, bytes: 64, op: Some(request.op), version: None },
-        Message::Command { .. } => plain(10, 40),
-    }
-}
+impl protocol::Message for Message {
+    type Kind = Kind;
 
-/// Replaces every value, for a Byzantine node.
-pub(super) fn forge(message: &mut Message, value: Value) {
-    match message {
-        Message::Append { entries, .. } => {
+    fn label(&self) -> Label {
+        match self {
+            Self::RequestVote { kind: Campaign::Pre, .. } => Label::new(&Kind::PreVote, 40),
+            Self::Vote { pre: true, .. } => Label::new(&Kind::PreVoteReply, 40),
+            Self::RequestVote { .. } => Label::new(&Kind::RequestVote, 40),
+            Self::Vote { .. } => Label::new(&Kind::Vote, 40),
+            Self::Append { entries, .. } if entries.is_empty() => Label::new(&Kind::Heartbeat, 56),
+            Self::Append { entries, prev_index, .. } => {
+                let label = Label::new(&Kind::Append, 56 + 40 * entries.len() as u32);
+                match entries.last().map(|entry| &entry.what) {
+                    Some(What::Operation { op, call: Call::Read { .. } }) => label.of(*op),
+                    Some(What::Operation { op, call }) => {
+                        label.of(*op).carrying(call.key(), version(prev_index + entries.len() as u64))
+                    }
+                    _ => label,
+                }
+            }
+            Self::Appended { .. } => Label::new(&Kind::Appended, 48),
+            Self::InstallSnapshot { snapshot, .. } => {
+                Label::new(&Kind::InstallSnapshot, 64 + snapshot.machine.wire_bytes())
+            }
+            Self::TimeoutNow { .. } => Label::new(&Kind::TimeoutNow, 40),
+            Self::Forward { request, .. } => Label::new(&Kind::Forward, 64).of(request.op),
+            Self::Command { .. } => Label::new(&Kind::Command, 40),
+        }
+    }
+
+    fn forge(&mut self, value: Value) {
+        match self {
+            Self::Append { entries, .. } => {
+                for entry in entries {
+                    if let What::Operation { call, .. } = &mut entry.what {
+                        call.forge(value);
+                    }
+                }
+            }
+            Self::InstallSnapshot { snapshot, .. } => Rc::make_mut(snapshot).machine.forge(value),
+            Self::Forward { request, .. } => request.call.forge(value),
+            _ => {}
+        }
+    }
+
+    fn carries(&self, each: &mut dyn FnMut(OpId)) {
+        if let Self::Append { entries, .. } = self {
             for entry in entries {
-                if let What::Operation { call, .. } = &mut entry.what {
-                    call.forge(value);
+                if let What::Operation { op, .. } = entry.what {
+                    each(op);
                 }
             }
         }
-        Message::InstallSnapshot { snapshot, .. } => Rc::make_mut(snapshot).machine.forge(value),
-        Message::Forward { request, .. } => request.call.forge(value),
-        _ => {}
+    }
+
+    fn caption(&self) -> Option<Caption> {
+        captions::caption(self)
+    }
+
+    fn is_forwarded_request(&self) -> bool {
+        matches!(self, Self::Forward { .. })
     }
 }

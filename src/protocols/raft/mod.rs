@@ -1,7 +1,7 @@
 //! Raft (Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, USENIX ATC 2014, its extended
 //! version, and Ongaro's thesis, *Consensus: Bridging Theory and Practice*, 2014).
 //!
-//! The algorithm is in this file, `raft/election.rs` and `raft/replication.rs`, with its messages in
+//! The algorithm is in this file, `election.rs` and `replication.rs`, with its messages in
 //! `message.rs` and its durable state in `disk.rs`. `clients.rs`, `reads.rs` and `membership.rs` add request
 //! routing, reads that bypass the log, and membership changes. `decisions.rs` lets another service embed a group.
 //!
@@ -17,7 +17,7 @@
 //! the vote are on disk before any message reveals them. Candidates that start at the same time can split
 //! the votes so that none gets a majority. After such a **split vote**, they try again.
 //!
-//! Three extensions are parameters. With **pre-vote** (thesis, 9.6), a node first asks whether it could win,
+//! Three extensions are settings. With **pre-vote** (thesis, 9.6), a node first asks whether it could win,
 //! and starts a new term only if it could. With **leader stickiness** (section 6; thesis, 4.2.3), a node that
 //! has heard from a leader within the election timeout grants no votes. With **check quorum** (thesis, 6.2),
 //! a leader steps down if no majority has responded for that long. Turn all three off to get the algorithm of
@@ -81,35 +81,24 @@ mod portable;
 pub(crate) mod profile;
 mod reads;
 mod replication;
+mod settings;
 mod view;
 
-use netsplit_watch_macro::watched;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
 use netsplit_sim::action::Reshape;
-use netsplit_sim::collections::node_set::Nodes;
-use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, OpId, Value};
-use netsplit_sim::observe::caption::Caption;
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{
-    self, About, Context, HealthCheck, Label, Level, MemberChange, NextStep, Protocol, Readiness, Request,
-    TimerId,
-};
-use netsplit_sim::time::Span;
 
 use crate::parts::state_machine::StateMachine;
+use crate::prelude::*;
 
-pub use about::note;
-pub use contract::{calls, contract};
+pub use about::{Command, Note, Timer};
 pub use decisions::Decision;
 pub use disk::{Disk, Entry, Members, Snapshot, What};
 pub use flaws::Flaw;
-pub use message::{Campaign, Message, Outcome, version};
+pub use message::{Campaign, Kind, Message, Outcome, version};
+pub use settings::{Announcement, ReadBatches, ReadMode, Routing, Settings};
 
-use about::{ReadMode, Settings};
 use clients::Waiting;
 use membership::{Joining, Leaving, Transfer};
 use reads::Reads;
@@ -181,22 +170,6 @@ pub enum Role {
     /// Asks for votes.
     Candidate,
     Leader,
-}
-
-#[derive(Clone, Copy, Debug)]
-pub enum Timer {
-    /// The fixed part of the election timeout has passed without a message from a leader.
-    Silence(u32),
-    /// The extra random wait is over too, or an election had no winner.
-    Election(u32),
-    Ask(u32),
-    Heartbeat(u32),
-    Quorum(u32),
-    Lease(u64),
-    GiveUp(OpId),
-    /// This node is a majority by itself, and its vote or entry is now on disk.
-    Written,
-    Abandon(u32),
 }
 
 /// A timer with a sequence number, so that outdated timers can be ignored. A Byzantine node that forgets its
@@ -298,7 +271,7 @@ impl Raft {
 
     /// Clears the leader's state. The requests that were waiting are held until another leader is known.
     fn step_down(&mut self, context: Ctx<'_, '_>) {
-        context.note(note::STEPPED_DOWN);
+        context.note(Note::SteppedDown);
         if let Some(change) = self.unfinished_change() {
             context.explain(change);
         }
@@ -321,21 +294,26 @@ impl Raft {
 
 #[watched]
 impl Protocol for Raft {
+    type Settings = Settings;
     type Message = Message;
     type Timer = Timer;
-    type Stable = Disk;
+    type Note = Note;
+    type Command = Command;
+    type Disk = Disk;
 
-    const JOINING: protocol::Joining = protocol::Joining::Members;
+    const NAME: Name = about::NAME;
+    const ABILITIES: Abilities<Self> = Abilities {
+        joining: protocol::Joining::Members,
+        next_step: membership::next_step,
+        ..Abilities::NONE
+    };
+    const DRAWING: Drawing<Self> =
+        Drawing { inspect: Self::inspect, leaderless: diagnosis::why, ..Drawing::NONE };
 
-    fn about() -> About {
-        about::about()
-    }
-
-    fn boot(me: NodeId, nodes: u16, parameters: &[u64], mut disk: Disk) -> Self {
-        let settings = Settings::read(parameters);
+    fn boot(me: NodeId, nodes: u16, settings: &Settings, mut disk: Disk) -> Self {
         if disk.snapshot.members.count() == 0 {
             // This is the first start, so the disk is empty and gets the initial configuration.
-            let members = Members::first(about::first_members(parameters, nodes));
+            let members = Members::first(settings.first_members(nodes).into());
             Rc::make_mut(&mut disk.snapshot).members = members;
         }
         if settings.flaw == Flaw::ForgetsVote {
@@ -344,7 +322,7 @@ impl Protocol for Raft {
         let mut replica = Self {
             me,
             nodes,
-            settings,
+            settings: *settings,
             role: Role::Follower,
             leader: None,
             committed: disk.snapshot.index,
@@ -378,7 +356,7 @@ impl Protocol for Raft {
         replica
     }
 
-    fn stable(&mut self) -> &mut Disk {
+    fn disk(&mut self) -> &mut Disk {
         &mut self.disk
     }
 
@@ -391,7 +369,7 @@ impl Protocol for Raft {
         // The node may have responded to a heartbeat just before it crashed. The leader's lease relies on
         // that response, so with leases the node grants no votes until the election timeout has passed.
         self.hears_leader = self.settings.reads == ReadMode::Lease;
-        if self.term() == 0 && self.settings.first_leader == u64::from(self.me.0) + 1 && self.is_member() {
+        if self.term() == 0 && self.settings.first_leader == self.me.0 + 1 && self.is_member() {
             // Voters answer this kind immediately. No lease is at risk: once any leader has been elected, a majority
             // can no longer vote in term 1.
             self.campaign(Campaign::Transfer, context);
@@ -463,121 +441,50 @@ impl Protocol for Raft {
         }
     }
 
-    fn on_configure(&mut self, parameters: &[u64], _context: &mut Context<'_, Self>) {
-        self.settings = Settings::read(parameters);
-        // The current lease may have been measured with a different timeout, so it is no longer valid.
-        self.reads.expired = self.reads.round;
-    }
-
-    fn on_command(&mut self, command: u8, target: Option<NodeId>, context: &mut Context<'_, Self>) {
-        match target {
-            Some(target) => self.command(command, target, false, context),
-            None => context.note(note::REFUSED),
+    fn on_order(&mut self, order: Order<'_, Self>, context: &mut Context<'_, Self>) {
+        match order {
+            Order::Configure(settings) => {
+                self.settings = *settings;
+                // The current lease may have been measured with a different timeout, so it is no longer valid.
+                self.reads.expired = self.reads.round;
+            }
+            Order::Command(command, Some(target)) => self.command(command, target, false, context),
+            Order::Command(_, None) => context.note(Note::Refused),
+            // A deposed leader doesn't forward the change, because it could arrive after the operator has withdrawn it.
+            Order::Reshape(_, Reshape::Join(node)) => self.command(Command::Add, *node, true, context),
+            Order::Reshape(_, Reshape::Leave(node)) => self.command(Command::Remove, *node, true, context),
+            Order::Reshape(..) => {}
         }
-    }
-
-    fn forwards(&self, call: Call, level: Level) -> bool {
-        self.role != Role::Leader
-            && !(matches!(call, Call::Read { .. }) && self.settings.read_mode(level) == ReadMode::Any)
-    }
-
-    fn is_forwarded_request(message: &Message) -> bool {
-        matches!(message, Message::Forward { .. })
-    }
-
-    fn on_reshape(&mut self, _number: u32, change: &Reshape, context: &mut Context<'_, Self>) {
-        // A deposed leader doesn't forward the change, because it could arrive after the operator has withdrawn it.
-        match *change {
-            Reshape::Join(node) => self.command(about::command::ADD, node, true, context),
-            Reshape::Leave(node) => self.command(about::command::REMOVE, node, true, context),
-            _ => {}
-        }
-    }
-
-    fn next_step(replicas: &[Option<&Self>], change: MemberChange, _settled: Nodes) -> NextStep {
-        membership::next_step(replicas, change)
     }
 
     fn readiness(&self, check: &HealthCheck) -> Readiness {
         self.readiness_in_role(check)
     }
 
-    fn forge(message: &mut Message, value: Value) {
-        message::forge(message, value);
-    }
-
-    fn carries(message: &Message, each: &mut dyn FnMut(OpId)) {
-        if let Message::Append { entries, .. } = message {
-            for entry in entries.iter() {
-                if let What::Operation { op, .. } = entry.what {
-                    each(op);
-                }
-            }
-        }
-    }
-
-    fn label(message: &Message) -> Label {
-        message::label(message)
-    }
-
-    fn caption(message: &Message) -> Option<Caption> {
-        captions::caption(message)
-    }
-
-    fn timer_label(timer: Timer) -> u8 {
-        match timer {
-            Timer::Silence(_) => 0,
-            Timer::Election(_) => 1,
-            Timer::Heartbeat(_) => 2,
-            Timer::Quorum(_) => 3,
-            Timer::Lease(_) => 4,
-            Timer::GiveUp(_) => 5,
-            Timer::Written => 6,
-            Timer::Abandon(_) => 7,
-            Timer::Ask(_) => 8,
-        }
-    }
-
     fn view(&self, view: &mut ReplicaView) {
         self.show(view);
-    }
-
-    fn inspect(&self, inspection: &mut Inspection) {
-        self.fill_inspection(inspection);
-    }
-
-    fn leaderless(
-        replicas: &[Option<&Self>],
-        carries: &dyn Fn(NodeId, NodeId) -> bool,
-    ) -> Option<Leaderless> {
-        diagnosis::why(replicas, carries)
-    }
-
-    fn unfinished(&self) -> Option<&'static str> {
-        self.unfinished_change()
     }
 
     fn keeps_key(&self, _key: Key) -> bool {
         self.is_member()
     }
 
-    fn keeps(&self, written: &Written) -> bool {
+    fn keeps(&self, written: &Written, place: Place) -> bool {
         let is_it = |entry: &Entry| matches!(entry.what, What::Operation { op, .. } if op == written.op);
-        // A write's version is its log index, but a retried write may be in the log twice.
-        self.disk.log.get(written.version.counter).is_some_and(is_it)
-            || self.disk.snapshot.machine.past().contains(written.op)
-            || self.disk.log.from(0).any(|(_, entry)| is_it(entry))
-    }
-
-    /// After a wipe, a leader may overwrite entries that this node has applied, but their effect is still in
-    /// its memory. A held request may also still be executed.
-    fn remembers(&self, written: &Written) -> bool {
-        self.machine.past().contains(written.op)
-            || self.held.iter().any(|(request, _)| request.op == written.op)
-    }
-
-    fn has_wall_clock_timers(&self) -> bool {
-        self.settings.flaw == Flaw::WallClockTimers
+        match place {
+            // A write's version is its log index, but a retried write may be in the log twice.
+            Place::Disk => {
+                self.disk.log.get(written.version.counter).is_some_and(is_it)
+                    || self.disk.snapshot.machine.past().contains(written.op)
+                    || self.disk.log.from(0).any(|(_, entry)| is_it(entry))
+            }
+            // After a wipe, a leader may overwrite entries that this node has applied, but their effect is still in
+            // its memory. A held request may also still be executed.
+            Place::Memory => {
+                self.machine.past().contains(written.op)
+                    || self.held.iter().any(|(request, _)| request.op == written.op)
+            }
+        }
     }
 
     fn footprint(&self) -> usize {

@@ -15,25 +15,23 @@
 //! members, but it can transfer leadership.
 
 use netsplit_sim::collections::node_set::Nodes;
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::NodeId;
 
-use super::about::{ReadMode, Settings, command, first_members};
 use super::disk::{Disk, Members, Snapshot, What};
-use super::{Raft, Role, version};
+use super::{Command, Raft, ReadMode, Role, Settings, version};
 use crate::parts::pieces::Piece;
 use crate::portable::{Parcels, Part, Portable};
+use crate::prelude::*;
 
 impl Portable for Raft {
     type Parcel = Piece;
 
     /// The sealed nodes must include a majority of the members, even if they include all the spares. With
     /// leases or reads from any replica, a single node can serve a read, so all nodes are sealed.
-    fn sealed_by(parameters: &[u64], members: u16) -> u16 {
-        match Settings::read(parameters).reads {
+    fn sealed_by(settings: &Settings, members: u16) -> u16 {
+        match settings.reads {
             ReadMode::Lease | ReadMode::Any => members,
             ReadMode::Log | ReadMode::Index => {
-                let counting = first_members(parameters, members) as u16;
+                let counting = settings.first_members(members);
                 members - counting + counting / 2 + 1
             }
         }
@@ -60,12 +58,12 @@ impl Portable for Raft {
     fn unpack(
         _me: NodeId,
         members: u16,
-        parameters: &[u64],
+        settings: &Settings,
         _generation: u32,
         parcels: &Parcels<Self>,
     ) -> Disk {
         let (machine, [term, index]) = Piece::whole(parcels);
-        let members = Members::first(first_members(parameters, members));
+        let members = Members::first(settings.first_members(members).into());
         Disk::beginning_with(Snapshot { index: index + 1, term: term + 1, members, machine })
     }
 
@@ -73,12 +71,17 @@ impl Portable for Raft {
         parcel.bytes()
     }
 
-    fn allows(command: u8) -> bool {
-        command == command::TRANSFER
+    fn allows(command: Command) -> bool {
+        command == Command::Transfer
     }
 
     fn leads(&self) -> bool {
         self.role == Role::Leader
+    }
+
+    fn forwards(&self, call: Call, level: Level) -> bool {
+        self.role != Role::Leader
+            && !(matches!(call, Call::Read { .. }) && self.settings.read_mode(level) == ReadMode::Any)
     }
 
     /// A lease doesn't count, because it expires within an election timeout.

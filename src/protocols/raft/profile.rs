@@ -1,5 +1,6 @@
 //! How the lab and the command line present Raft.
 
+use super::Note;
 use crate::profile::alternatives::{Aim, offer};
 use crate::profile::recovery::{Mechanism, MessageRole, NoteRole, Recovery};
 use crate::profile::{Coordinator, Counted, Preset, PresetValue, Profile, WriteCost};
@@ -14,9 +15,9 @@ const RECOVERY: Recovery = Recovery {
         ("InstallSnapshot", MessageRole::Repair(Mechanism::Snapshot)),
     ],
     notes: &[
-        ("became candidate", NoteRole::BecameCandidate),
-        ("became leader", NoteRole::TookOver),
-        ("lost its majority", NoteRole::SteppedDown),
+        (Note::BecameCandidate.name(), NoteRole::BecameCandidate),
+        (Note::BecameLeader.name(), NoteRole::TookOver),
+        (Note::LostMajority.name(), NoteRole::SteppedDown),
     ],
     election_timer: Some("Election"),
     silence: &["timeout"],
@@ -30,6 +31,7 @@ pub(crate) static PROFILE: Profile = Profile {
     menu_rank: 20,
     presets: &[Preset {
         id: "raft",
+        comparison_rank: Some(30),
         phrase: "Raft consensus",
         explanation: "An elected leader commits each write once a majority has stored it.",
         system: "Raft, as in etcd and Consul",
@@ -62,12 +64,11 @@ pub(crate) static PROFILE: Profile = Profile {
     wide_area_choices: &[("routing", "forward")],
     coordinator: Coordinator::ElectedLeader,
     drawn_timers: &["Silence", "Election"],
-    election_notes: Some(["became candidate", "became leader"]),
+    election_notes: Some([Note::BecameCandidate.name(), Note::BecameLeader.name()]),
+    refusal_note: Some(Note::Refused.name()),
     // A follower applies an entry when the next heartbeat says that it is committed.
     propagation_delay: Some(("heartbeat", 1)),
-    why_not_guaranteed: super::contract::why_not_guaranteed,
     advanced_parameters: &["first_leader", "announce_commits", "read_batches"],
-    at_levels: Some(super::about::at_levels),
     flaws: super::Flaw::ALL,
     replication_messages: &["Append", "InstallSnapshot"],
     alternatives: &[offer(

@@ -9,14 +9,11 @@
 //! for an election timeout, so there is no newer leader while the last confirmed round is younger than that.
 //! The leader measures this with a timer that it sets when the round begins.
 
-use netsplit_watch_macro::watched;
 use std::collections::VecDeque;
 
-use netsplit_sim::protocol::Request;
-
-use super::about::ReadMode;
 use super::replication::Shortfall;
-use super::{Ctx, Flaw, Raft, note};
+use super::{Ctx, Flaw, Note, Raft, ReadBatches, ReadMode};
+use crate::prelude::*;
 
 /// Rounds of heartbeats, and the reads that wait for them.
 #[derive(Clone, Debug, Default)]
@@ -71,10 +68,10 @@ impl Raft {
         if has_committed_own_term && (uses_lease || self.settings.flaw == Flaw::ReadsWithoutAsking) {
             return context.reply(request, self.machine.read(request.call.key()));
         }
-        let is_batched = !(self.settings.serial_read_batches && is_forwarded);
+        let is_serial = self.settings.read_batches == ReadBatches::Serial;
+        let is_batched = !(is_serial && is_forwarded);
         let first = !is_batched || self.reads.first_batched().is_none();
-        let round =
-            if self.settings.serial_read_batches && !first { NEXT_BATCH } else { self.reads.round + 1 };
+        let round = if is_serial && !first { NEXT_BATCH } else { self.reads.round + 1 };
         self.reads.waiting.push_back(Read { request, round, is_batched });
         if first {
             // Reads that arrive while this round is in flight share the next one.
@@ -126,7 +123,7 @@ impl Raft {
         let had = self.has_lease();
         self.reads.expired = self.reads.expired.max(round);
         if had && !self.has_lease() {
-            context.note(note::LEASE_EXPIRED);
+            context.note(Note::LeaseExpired);
         }
     }
 }

@@ -1,12 +1,12 @@
 //! Log replication, commitment and snapshots (paper, sections 5.3, 5.4.2 and 7).
 
-use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
-use netsplit_sim::frame::ReplicaView;
-use netsplit_sim::ids::NodeId;
-
-use super::{Ctx, Entry, Flaw, Message, Outcome, Raft, Role, Snapshot, Timer, What, note, version};
+use super::{
+    Announcement, Ctx, Entry, Flaw, Message, Note, Outcome, Raft, ReadMode, Role, Snapshot, Timer, What,
+    version,
+};
+use crate::prelude::*;
 use crate::texts;
 
 /// The most entries in one message.
@@ -85,7 +85,7 @@ impl Raft {
     /// If the leader is a majority by itself, no response will trigger the next step, so a timer has to.
     pub(super) fn await_own_disk(&self, context: Ctx<'_, '_>) {
         if self.is_member() && self.members().majority() == 1 {
-            context.set_timer(netsplit_sim::time::Span::ZERO, Timer::Written);
+            context.set_timer(Span::ZERO, Timer::Written);
         }
     }
 
@@ -115,7 +115,7 @@ impl Raft {
     /// Starts a round of heartbeats, which carry new entries where there are any.
     pub(super) fn begin_round(&mut self, context: Ctx<'_, '_>) {
         self.reads.round += 1;
-        if self.settings.reads == super::about::ReadMode::Lease {
+        if self.settings.reads == ReadMode::Lease {
             context.set_timer(self.settings.timeout, Timer::Lease(self.reads.round));
         }
         for node in self.recipients().iter() {
@@ -125,7 +125,7 @@ impl Raft {
     }
 
     pub(super) fn heartbeat(&mut self, context: Ctx<'_, '_>) {
-        self.heartbeat_timer = self.start_timer(self.settings.heartbeat, Timer::Heartbeat, context);
+        self.heartbeat_timer = self.start_timer(self.settings.capped_heartbeat(), Timer::Heartbeat, context);
         for peer in &mut self.peers {
             // A message that got no response within a heartbeat interval may be lost, and must not block
             // later ones.
@@ -260,7 +260,7 @@ impl Raft {
                 self.serve_reads(context);
                 self.try_changes(context);
             }
-            if self.role == Role::Leader && self.settings.announces_commits {
+            if self.role == Role::Leader && self.settings.announce_commits == Announcement::Immediately {
                 self.announce_commit(context);
             }
         }
@@ -385,7 +385,7 @@ impl Raft {
 
     /// Deletes the entries after `last`, which conflict with the leader's.
     fn truncate_after(&mut self, last: u64, context: Ctx<'_, '_>) {
-        context.note(note::CONFLICT);
+        context.note(Note::Conflict);
         self.report_discarded_after(last, context);
         self.disk.log.truncate(last);
         while self.configurations.len() > 1
@@ -434,7 +434,7 @@ impl Raft {
         if changed_members {
             self.members_committed(context);
         }
-        let every = self.settings.snapshot_after;
+        let every = self.settings.snapshot;
         if every > 0 && self.committed >= self.disk.snapshot.index + every {
             self.take_snapshot(context);
         }
@@ -449,7 +449,7 @@ impl Raft {
         let machine = self.machine.clone();
         self.disk.snapshot = Rc::new(Snapshot { index, term, members, machine });
         self.disk.log.drop_up_to(index);
-        context.note(note::SNAPSHOT_TAKEN);
+        context.note(Note::SnapshotTaken);
     }
 
     /// Installs the leader's snapshot. Later entries stay in the log only if it matches the snapshot (figure
@@ -458,7 +458,7 @@ impl Raft {
         if snapshot.index <= self.committed {
             return;
         }
-        context.note(note::SNAPSHOT_INSTALLED);
+        context.note(Note::SnapshotInstalled);
         let mut shown = ReplicaView::default();
         snapshot.machine.view(&mut shown);
         for key in shown.keys {

@@ -1,13 +1,10 @@
 //! The state that the Node state panel shows.
 
-use netsplit_sim::frame::{
-    Ballot, EntryView, Inspection, LOG_SHOWN, LogView, ReplicaView, Stores, TableView,
-};
-use netsplit_sim::ids::NodeId;
+use netsplit_sim::frame::{Ballot, EntryView, LOG_SHOWN, LogView, Stores, TableView};
 
-use super::about::ReadMode;
-use super::{Members, Raft, Role, What};
+use super::{Flaw, Members, Raft, ReadMode, Role, What};
 use crate::describe::call as described;
+use crate::prelude::*;
 
 impl Raft {
     pub(super) fn show(&self, view: &mut ReplicaView) {
@@ -36,10 +33,12 @@ impl Raft {
             timer: self.election_timer.map(|timer| (timer.id, self.settings.timeout + self.settings.spread)),
             hears_leader: self.hears_leader,
         });
+        view.has_wall_clock_timers = self.settings.flaw == Flaw::WallClockTimers;
+        view.unfinished = self.unfinished_change();
         self.machine.view(view);
     }
 
-    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
+    pub(super) fn inspect(&self, inspection: &mut Inspection) {
         let fields = &mut inspection.fields;
         fields.push(("term", self.term().to_string()));
         fields.push(("voted for", self.disk.voted_for().map_or_else(|| "no node yet".to_owned(), name)));
@@ -65,9 +64,7 @@ impl Raft {
         } else {
             let waits = match (self.election_timer, self.hears_leader) {
                 (None, _) => "off: this node can’t become a candidate",
-                (Some(_), true) if self.settings.leader_stickiness => {
-                    "reset recently, so it rejects vote requests"
-                }
+                (Some(_), true) if self.settings.keep_leader => "reset recently, so it rejects vote requests",
                 (Some(_), true) => "reset recently",
                 (Some(_), false) => "running",
             };

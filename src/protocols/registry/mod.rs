@@ -1,57 +1,129 @@
-//! The protocol registry: an [`Entry`] for each protocol, and the macro that builds all lookup tables from the one list in
+//! The protocol registry: an [`Entry`] for each protocol, and the macro that builds them from the one list in
 //! `lib.rs`.
 
 pub mod on_demand;
 
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{About, Contract, Joining, Parameter, Protocol, Range};
+use netsplit_sim::protocol::{
+    About, Configuration, Contract, Joining, Level, Parameter, Promise, Protocol, Range,
+};
 use netsplit_sim::setup::Setup;
 
+use crate::guarantees::{AtLevels, Guarantees};
 use crate::portable::Portable;
-use crate::profile::{AtLevels, Profile, Purpose};
-use crate::{
-    ALL, AT_LEVELS, CONTROLLER_CHOICES, HAVE_LEADERS, HAVE_REGISTERS, PROFILES, PURPOSES, scripted, sharded,
-};
+use crate::profile::{Profile, Purpose};
+use crate::{ALL, TEXTS, scripted, sharded};
 
-/// Everything that is needed to run a protocol without knowing its type.
+/// Makes a cluster.
+pub type Build = fn(&Setup, &Configuration) -> Cluster;
+
+/// Everything that is needed to run a protocol without knowing its type. Every page needs this, so it has copies of a few fields
+/// of the [`Profile`], whose texts only the lab downloads.
 #[derive(Clone, Copy)]
 pub struct Entry {
-    /// Its index in [`ALL`], by which shards refer to it. The entry of scripts has the index after the last.
+    /// Its position in [`ALL`]. The entry of scripts has the one after the last.
     pub index: u16,
     pub about: fn() -> About,
-    /// Makes a cluster that runs it. The parameters are in the order of [`About::parameters`].
-    pub build: fn(&Setup, &[u64]) -> Cluster,
-    /// Like `build`, but with shards that each run the protocol. The parameters start with an encoded
-    /// [`crate::partitioning::Layout`], or come from [`sharded::single_group`]. `None` if the protocol can't be sharded, or the page doesn't link sharding.
-    pub sharded: Option<fn(&Setup, &[u64]) -> Cluster>,
-    /// Its guarantees with these parameters in a cluster of this size.
-    pub contract: fn(&[u64], u16) -> Contract,
-    /// The operations that it supports with these parameters. It refuses all others.
-    pub calls: fn(&[u64]) -> Vec<CallKind>,
+    pub build: Build,
+    /// Like `build`, but with a controller, and with shards if the configuration has a layout. `None` if the protocol can't be
+    /// sharded, or the page doesn't link sharding.
+    pub sharded: Option<Build>,
+    /// These four are the protocol's [`Guarantees`].
+    pub contract: fn(&Configuration, u16) -> Contract,
+    pub calls: fn(&Configuration) -> Vec<CallKind>,
+    pub has_registers: fn(&Configuration) -> bool,
+    pub at_levels: Option<AtLevels<Configuration>>,
+    /// How nodes join a cluster that has no controller.
+    pub joining: Joining,
+    /// Whether the protocol has a leader, a primary or a single replica.
+    pub has_leader: bool,
+    pub controller_choices: &'static [(&'static str, &'static str)],
+    pub session_choices: &'static [(&'static str, &'static str)],
+    pub refusal_note: Option<&'static str>,
+    pub purpose: Purpose,
+}
+
+/// A protocol's texts for the lab and the command line. They aren't in its [`Entry`], so that other pages don't link them.
+pub(crate) struct Texts {
+    profile: &'static Profile,
+    why_not_guaranteed: fn(&Configuration, u16, Promise) -> Option<&'static str>,
+}
+
+impl Texts {
+    pub(crate) const fn of<S: Guarantees>(profile: &'static Profile) -> Self {
+        Self {
+            profile,
+            why_not_guaranteed: |configuration, nodes, promise| {
+                S::read(configuration).why_not_guaranteed(nodes, promise)
+            },
+        }
+    }
+}
+
+fn at_levels<S: Guarantees>(
+    configuration: &mut Configuration,
+    nodes: u16,
+    read: Level,
+    write: Level,
+) -> Result<(), &'static str> {
+    let mut settings = S::read(configuration);
+    S::AT_LEVELS.map_or(Ok(()), |at_levels| at_levels(&mut settings, nodes, read, write))?;
+    configuration.values = settings.values();
+    Ok(())
 }
 
 impl Entry {
+    pub(crate) const fn new<S: Guarantees>(
+        index: u16,
+        about: fn() -> About,
+        build: Build,
+        profile: &Profile,
+    ) -> Self {
+        Self {
+            index,
+            about,
+            build,
+            sharded: None,
+            contract: |configuration, nodes| S::read(configuration).contract(nodes),
+            calls: |configuration| S::read(configuration).calls(),
+            has_registers: |configuration| S::read(configuration).has_registers(),
+            at_levels: if S::AT_LEVELS.is_some() { Some(at_levels::<S>) } else { None },
+            joining: Joining::Never,
+            has_leader: profile.coordinator.is_one_node(),
+            controller_choices: profile.controller_choices,
+            session_choices: profile.session_choices,
+            refusal_note: profile.refusal_note,
+            purpose: profile.purpose,
+        }
+    }
+
     /// The entry of a protocol that can't run in shards.
-    pub const fn unshardable<P: Protocol>(
-        index: u16,
-        contract: fn(&[u64], u16) -> Contract,
-        calls: fn(&[u64]) -> Vec<CallKind>,
-    ) -> Self {
-        Self { index, about: P::about, build: Cluster::new::<P>, sharded: None, contract, calls }
+    pub const fn unshardable<P: Protocol<Settings: Guarantees>>(index: u16, profile: &Profile) -> Self {
+        let entry = Self::new::<P::Settings>(index, About::of::<P>, Cluster::new::<P>, profile);
+        Self { joining: P::ABILITIES.joining, ..entry }
     }
 
-    pub(crate) const fn shardable<P: Portable>(
-        index: u16,
-        contract: fn(&[u64], u16) -> Contract,
-        calls: fn(&[u64]) -> Vec<CallKind>,
-    ) -> Self {
-        Self { sharded: Some(sharded::build::<P>), ..Self::unshardable::<P>(index, contract, calls) }
+    pub(crate) const fn shardable<P: Portable>(index: u16, profile: &Profile) -> Self {
+        Self { sharded: Some(sharded::build::<P>), ..Self::unshardable::<P>(index, profile) }
     }
 
-    /// The protocol's profile. It is a lookup and not a field, so that a page that never calls this links no profiles.
+    fn texts(&self) -> &'static Texts {
+        TEXTS.get(usize::from(self.index)).unwrap_or(&scripted::TEXTS)
+    }
+
     pub fn profile(&self) -> &'static Profile {
-        PROFILES.get(usize::from(self.index)).copied().unwrap_or(&scripted::PROFILE)
+        self.texts().profile
+    }
+
+    /// See [`Guarantees::why_not_guaranteed`].
+    pub fn why_not_guaranteed(
+        &self,
+        configuration: &Configuration,
+        nodes: u16,
+        promise: Promise,
+    ) -> Option<&'static str> {
+        (self.texts().why_not_guaranteed)(configuration, nodes, promise)
     }
 
     /// The parameters with which the lab starts it: the defaults, except for its [`Profile::lab_choices`].
@@ -68,36 +140,6 @@ impl Entry {
         };
         (self.about)().parameters.iter().map(value).collect()
     }
-
-    /// Whether the protocol has a leader, a primary or a single replica. Every page needs this, so it links no profiles.
-    pub fn has_leader(&self) -> bool {
-        HAVE_LEADERS.get(usize::from(self.index)) == Some(&true)
-    }
-
-    /// See [`Profile::controller_choices`]. Every page needs this, so it links no profiles.
-    pub fn controller_choices(&self) -> &'static [(&'static str, &'static str)] {
-        CONTROLLER_CHOICES.get(usize::from(self.index)).copied().unwrap_or_default()
-    }
-
-    /// How nodes join a cluster that has no controller.
-    pub fn joining(&self) -> Joining {
-        crate::JOINING.get(usize::from(self.index)).copied().unwrap_or(Joining::Never)
-    }
-
-    /// See [`Profile::has_registers`]. Every page needs this, so it links no profiles.
-    pub fn has_registers(&self, parameters: &[u64]) -> bool {
-        HAVE_REGISTERS.get(usize::from(self.index)).is_none_or(|has_registers| has_registers(parameters))
-    }
-
-    /// See [`Profile::at_levels`]. Every page needs this, so it links no profiles.
-    pub fn at_levels(&self) -> Option<AtLevels> {
-        AT_LEVELS.get(usize::from(self.index)).copied().flatten()
-    }
-
-    /// The purpose in the protocol's profile. Every page needs this, so it links no profiles.
-    pub fn purpose(&self) -> Purpose {
-        PURPOSES.get(usize::from(self.index)).copied().unwrap_or(Purpose::Store)
-    }
 }
 
 /// The protocol with this id, such as `primary-backup`.
@@ -107,7 +149,7 @@ pub fn find(id: &str) -> Option<&'static Entry> {
 
 /// Registers protocols. Each line is `NAME = module::Type, shardable;` or `NAME = module::Type, unshardable;`.
 ///
-/// The module must have the functions `contract` and `calls`, and `profile::PROFILE`. A shardable protocol implements
+/// The module must have `profile::PROFILE`, and the protocol's settings implement [`Guarantees`]. A shardable protocol implements
 /// [`Portable`].
 macro_rules! register {
     (@family shardable $protocol:ty) => { Some(sharded::Family::of::<$protocol>()) };
@@ -119,7 +161,7 @@ macro_rules! register {
         $(
             /// A page that names only this entry, and not [`ALL`], doesn't link the other protocols.
             pub static $name: Entry =
-                Entry::$sharding::<$module::$protocol>(Index::$protocol as u16, $module::contract, $module::calls);
+                Entry::$sharding::<$module::$protocol>(Index::$protocol as u16, &$module::profile::PROFILE);
         )*
 
         /// Every protocol, in display order. A WebAssembly program has to [provide](on_demand) their code.
@@ -152,26 +194,9 @@ macro_rules! register {
         }
 
         /// By [`Entry::index`].
-        static PROFILES: &[&profile::Profile] = &[$(&$module::profile::PROFILE),*];
-
-        /// By [`Entry::index`].
-        static HAVE_LEADERS: &[bool] = &[$($module::profile::PROFILE.coordinator.is_one_node()),*];
-
-        /// By [`Entry::index`].
-        static CONTROLLER_CHOICES: &[&[(&str, &str)]] = &[$($module::profile::PROFILE.controller_choices),*];
-
-        /// By [`Entry::index`].
-        static HAVE_REGISTERS: &[fn(&[u64]) -> bool] = &[$($module::profile::PROFILE.has_registers),*];
-
-        /// By [`Entry::index`].
-        static AT_LEVELS: &[Option<profile::AtLevels>] = &[$($module::profile::PROFILE.at_levels),*];
-
-        /// By [`Entry::index`].
-        static JOINING: &[netsplit_sim::protocol::Joining] =
-            &[$(<$module::$protocol as netsplit_sim::protocol::Protocol>::JOINING),*];
-
-        /// By [`Entry::index`].
-        static PURPOSES: &[profile::Purpose] = &[$($module::profile::PROFILE.purpose),*];
+        static TEXTS: [registry::Texts; COUNT] = [$(
+            registry::Texts::of::<<$module::$protocol as netsplit_sim::protocol::Protocol>::Settings>(&$module::profile::PROFILE)
+        ),*];
     };
 }
 pub(crate) use register;

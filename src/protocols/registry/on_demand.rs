@@ -7,9 +7,10 @@
 use std::sync::OnceLock;
 
 use netsplit_sim::cluster::Cluster;
+use netsplit_sim::protocol::Configuration;
 use netsplit_sim::setup::Setup;
 
-use super::Entry;
+use super::{Build, Entry};
 use crate::sharded::{self, Family, Flaw};
 use crate::{ALL, COUNT, MODULE_NAMES, code, scripted};
 
@@ -23,11 +24,11 @@ const IS_ON_DEMAND: bool = cfg!(target_family = "wasm");
 /// The code that runs one protocol, with or without shards. [`code`] has one for each protocol.
 pub struct Code {
     pub(crate) index: u16,
-    pub(crate) build: fn(&Setup, &[u64]) -> Cluster,
+    pub(crate) build: Build,
     pub(crate) family: Option<Family>,
 }
 
-type BuildSharded = fn(&'static Family, Option<Flaw>, &Setup, &[u64]) -> Cluster;
+type BuildSharded = fn(&'static Family, Option<Flaw>, &Setup, &Configuration) -> Cluster;
 
 /// By [`Entry::index`].
 static PROVIDED: [OnceLock<&Code>; COUNT] = [const { OnceLock::new() }; COUNT];
@@ -70,7 +71,7 @@ pub(crate) const fn entry<const INDEX: u16>(linked: Entry) -> Entry {
         return linked;
     }
     let sharded = match linked.sharded {
-        Some(_) => Some(build_sharded::<INDEX> as fn(&Setup, &[u64]) -> Cluster),
+        Some(_) => Some(build_sharded::<INDEX> as Build),
         None => None,
     };
     Entry { build: build::<INDEX>, sharded, ..linked }
@@ -81,11 +82,11 @@ fn provided(index: u16) -> &'static Code {
     PROVIDED[usize::from(index)].get().unwrap_or_else(missing)
 }
 
-fn build<const INDEX: u16>(setup: &Setup, parameters: &[u64]) -> Cluster {
-    (provided(INDEX).build)(setup, parameters)
+fn build<const INDEX: u16>(setup: &Setup, configuration: &Configuration) -> Cluster {
+    (provided(INDEX).build)(setup, configuration)
 }
 
-fn build_sharded<const INDEX: u16>(setup: &Setup, parameters: &[u64]) -> Cluster {
+fn build_sharded<const INDEX: u16>(setup: &Setup, configuration: &Configuration) -> Cluster {
     let family = provided(INDEX).family.as_ref().expect("only a shardable protocol has this function");
-    PROVIDED_SHARDING.get().expect("sharding hasn't been provided")(family, None, setup, parameters)
+    PROVIDED_SHARDING.get().expect("sharding hasn't been provided")(family, None, setup, configuration)
 }

@@ -39,8 +39,10 @@ fn every_protocol_describes_itself_completely() {
 fn the_flaw_is_the_last_parameter_and_its_choices_are_in_the_profile() {
     for entry in ALL {
         let (about, flaws) = ((entry.about)(), entry.profile().flaws);
-        let choices = flaws.iter().map(|flaw| Choice { id: flaw.id, title: flaw.title });
-        assert_eq!(about.parameters.last(), Some(&crate::flaws::parameter(choices)), "{}", about.id);
+        assert!(about.parameters.last().is_some_and(Parameter::is_flaw), "{}", about.id);
+        let Range::Choice { of, default: 0 } = range(&about, Parameter::FLAW) else { panic!("{}", about.id) };
+        let choices: Vec<_> = flaws.iter().map(|flaw| Choice { id: flaw.id, title: flaw.title }).collect();
+        assert_eq!((of[0].id, &of[1..]), (crate::flaws::NONE, &choices[..]), "{}", about.id);
         let (ids, titles): (BTreeSet<_>, BTreeSet<_>) =
             flaws.iter().map(|flaw| (flaw.id, flaw.title)).unzip();
         assert_eq!([ids.len(), titles.len()], [flaws.len(); 2], "{}", about.id);
@@ -55,12 +57,13 @@ fn every_contract_covers_every_fault() {
         for nodes in 1..=9 {
             let parameters: Vec<u64> =
                 about.parameters.iter().map(|parameter| parameter.range.default_value(nodes)).collect();
-            let contract = (entry.contract)(&parameters, nodes);
+            let configuration = parameters.into();
+            let contract = (entry.contract)(&configuration, nodes);
             let named: Vec<Fault> = contract.tolerances.iter().map(|tolerance| tolerance.fault).collect();
             assert_eq!(named, Fault::ALL, "{}", about.id);
             assert!(contract.tolerances.iter().all(|t| t.then.ends_with('.')), "{}", about.id);
             assert!(contract.durability.ends_with('.'), "{}", about.id);
-            assert!((entry.calls)(&parameters).contains(&CallKind::Read), "{}", about.id);
+            assert!((entry.calls)(&configuration).contains(&CallKind::Read), "{}", about.id);
         }
     }
 }
@@ -112,6 +115,14 @@ fn every_profile_names_parameters_of_the_right_kind() {
     for entry in ALL {
         let (about, profile) = ((entry.about)(), entry.profile());
         for (id, choice) in profile.reset_by_presets.iter().chain(profile.wide_area_choices) {
+            assert_is_choice(&about, id, choice);
+        }
+        let reads_in_session = about.parameters.iter().any(|parameter| {
+            parameter.id == "reads"
+                && matches!(parameter.range, Range::Choice { of, .. } if of.iter().any(|one| one.id == "session"))
+        });
+        assert_eq!(profile.session_choices.contains(&("reads", "session")), reads_in_session, "{}", about.id);
+        for (id, choice) in profile.session_choices {
             assert_is_choice(&about, id, choice);
         }
         for (id, choice) in profile.controller_choices {

@@ -1,13 +1,11 @@
 //! Passes an operator's command to this node's replicas.
 
-use netsplit_sim::frame::ReplicaView;
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{Context, Promotion};
+use netsplit_sim::protocol::Promotion;
 use netsplit_sim::sharding::ShardId;
-use netsplit_watch_macro::watched;
 
 use super::message::Control;
-use super::{Sharded, note};
+use super::{Note, Sharded};
+use crate::prelude::*;
 
 #[watched]
 impl Sharded {
@@ -18,7 +16,7 @@ impl Sharded {
         context: &mut Context<'_, Self>,
     ) {
         if !(self.family.allows)(command) {
-            context.note(note::REFUSED);
+            context.note(Note::Refused);
             context.explain(crate::texts::SHARD_MEMBERS_ARE_FIXED);
             return;
         }
@@ -40,7 +38,6 @@ impl Sharded {
                 self.announce_forced(id, context);
             }
         }
-        self.finish_handler(context);
     }
 
     /// Whether a forced promotion would make a primary that a handover doesn't seal, and whose writes it would lose.

@@ -1,13 +1,18 @@
 //! The guarantees of a sharded cluster.
 
-use netsplit_sim::protocol::{Contract, Fault, Survives};
+use netsplit_sim::protocol::Configuration;
 
+use crate::prelude::*;
 use crate::single_copy;
 
 /// The contract of the shards' protocol, for groups of this size, except for wiped disks: such a node has forgotten
 /// which replicas were sealed, and a controller may have forgotten the map.
-pub fn contract(of: fn(&[u64], u16) -> Contract, parameters: &[u64], copies: u16) -> Contract {
-    let mut contract = of(parameters, copies);
+pub fn contract(
+    of: fn(&Configuration, u16) -> Contract,
+    configuration: &Configuration,
+    copies: u16,
+) -> Contract {
+    let mut contract = of(configuration, copies);
     for tolerance in &mut contract.tolerances {
         if tolerance.fault == Fault::Wipe {
             tolerance.survives = Survives::None;
@@ -47,7 +52,7 @@ mod tests {
     fn sentences(copies: u16) -> impl Iterator<Item = (&'static str, &'static str)> {
         crate::ALL.iter().filter(|entry| entry.sharded.is_some()).flat_map(move |entry| {
             let (id, contract) =
-                ((entry.about)().id, contract(entry.contract, &entry.lab_parameters(copies), copies));
+                ((entry.about)().id, contract(entry.contract, &entry.lab_parameters(copies).into(), copies));
             let faults = contract.tolerances.into_iter().map(|tolerance| tolerance.then);
             faults.chain([contract.durability]).map(move |sentence| (id, sentence))
         })

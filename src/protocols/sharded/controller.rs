@@ -7,16 +7,14 @@ use std::rc::Rc;
 
 use netsplit_sim::action::Reshape;
 use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Context;
 use netsplit_sim::sharding::{Move, ShardId, ShardMap};
-use netsplit_watch_macro::watched;
 
 use super::membership::Heartbeat;
 use super::message::{Message, Report};
 use super::shard_map::{self, ControllerState};
-use super::{Flaw, REPORT, SILENT, Sharded, note};
-use crate::partitioning::Layout;
+use super::{Flaw, Note, REPORT, SILENT, Sharded};
+use crate::partitioning::{Layout, Partitioned};
+use crate::prelude::*;
 
 /// The state that the controller's leader builds from the nodes' reports. It isn't on disk.
 #[derive(Clone, Default)]
@@ -55,11 +53,11 @@ impl Sharded {
             return;
         }
         if map.shards != self.disk.records.map.shards {
-            context.note(note::TOOK_OVER);
+            context.note(Note::TookOver);
             self.observed.timeouts = 0;
         }
         if !self.is_single_group() {
-            context.note(note::MAP);
+            context.note(Note::MapChanged);
         }
         self.note_epochs(map, context);
         let is_moving = |id: &ShardId| map.moves.iter().any(|moved| moved.to.id == *id);
@@ -125,23 +123,24 @@ impl Sharded {
         self.seal_if_ready(context);
         let Some(state) = self.leader_state() else { return };
         // The parameters may have changed while there was no leader.
-        let parameters = |layout: &Layout| (layout.scheme, layout.common.clone(), layout.own.clone());
+        let parameters = |layout: &Layout| (layout.scheme, layout.settings, layout.own.clone());
         if parameters(&state.layout) != parameters(&self.layout) {
             self.apply_parameters(context);
         }
-        let after = self.layout.replace().map(|after| (after.0 / REPORT.0).max(SILENT.into()));
+        let replace = self.layout.settings.replace;
+        let after = (replace > Span::ZERO).then(|| (replace.0 / REPORT.0).max(SILENT.into()));
         let is_gone =
             |node: &&NodeId| after.is_some_and(|after| u64::from(self.silent[node.index()]) > after);
         if let Some(&node) = state.map.nodes.iter().find(is_gone)
             && self.change_layout(None, |layout| layout.reshape(&Reshape::Remove(node)), context).is_ok()
         {
-            context.note(note::REPLACED);
+            context.note(Note::RemovedNode);
         }
         if let Some(state) = self.leader_state().filter(|state| state.map.moves.is_empty())
             && let Some(change) = state.layout.automatic(&self.observed.load)
             && self.change_layout(None, |layout| layout.reshape(&change), context).is_ok()
         {
-            context.note(if matches!(change, Reshape::Split(_)) { note::SPLIT } else { note::MERGED });
+            context.note(if matches!(change, Reshape::Split(_)) { Note::Split } else { Note::Merged });
         }
         // The old load halves about every four seconds.
         self.observed.load.iter_mut().for_each(|load| *load -= load.div_ceil(24));
@@ -203,7 +202,7 @@ impl Sharded {
             let mut state = ControllerState::clone(&state);
             let mut map = shard_map::aborted(&mut state);
             map.version += 1;
-            context.note(note::ABORTED);
+            context.note(Note::Aborted);
             self.decide_map(state, map, context);
         }
     }
@@ -233,7 +232,7 @@ impl Sharded {
             self.change_layout(Some(number), |layout| layout.reshape(change), context)
         };
         if let Err(reason) = result {
-            context.note(note::REFUSED);
+            context.note(Note::Refused);
             context.explain(reason);
             self.decide(ControllerState { last_change: number, ..ControllerState::clone(&state) }, context);
         }
@@ -241,9 +240,9 @@ impl Sharded {
 
     /// Puts this node's parameters into the layout, which may change where shards should be.
     pub(super) fn apply_parameters(&mut self, context: &mut Context<'_, Self>) {
-        let Layout { scheme, common, own, .. } = self.layout.clone();
+        let Layout { scheme, settings, own, .. } = self.layout.clone();
         let change = |layout: &mut Layout| {
-            (layout.scheme, layout.common, layout.own) = (scheme, common, own);
+            (layout.scheme, layout.settings, layout.own) = (scheme, settings, own);
             Ok(())
         };
         // Only the leader changes the layout.
@@ -265,7 +264,7 @@ impl Sharded {
         let mut map = shard_map::next(&mut state, old);
         state.doomed.clear();
         if map.moves != old.moves && old.moves.iter().any(|moved| moved.sealing) {
-            context.note(note::ABORTED);
+            context.note(Note::Aborted);
             let aborted = shard_map::aborted(&mut state);
             map = shard_map::next(&mut state, &aborted);
         }

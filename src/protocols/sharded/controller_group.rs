@@ -7,17 +7,15 @@ use std::rc::Rc;
 
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedSet;
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{Context, Protocol};
+use netsplit_sim::protocol::Described;
 use netsplit_sim::sharding::{ControllerRole, ControllerStatus};
-use netsplit_watch_macro::watched;
 
-use super::about::note;
 use super::controller::Observations;
 use super::message::Control;
 use super::shard_map::ControllerState;
-use super::{Flaw, REPORT, SILENT, Sharded, Timer};
+use super::{Flaw, Note, REPORT, SILENT, Sharded, Timer};
 use crate::partitioning::Layout;
+use crate::prelude::*;
 use crate::raft::{self, Raft, Role};
 
 /// The controller in a cluster that has only one.
@@ -142,11 +140,11 @@ impl Sharded {
         for (to, message) in effects.sends {
             self.send_control(to, Control::Raft(message), context);
         }
-        if effects.notes.contains(&raft::note::LEADER) {
+        if effects.notes.contains(&raft::Note::BecameLeader.kind()) {
             self.take_office(context);
         }
-        if effects.notes.contains(&raft::note::MEMBERS_CHANGED) && self.is_leader() {
-            context.note(note::MEMBERS_CHANGED);
+        if effects.notes.contains(&raft::Note::MembersChanged.kind()) && self.is_leader() {
+            context.note(Note::MembersChanged);
         }
         let Some(map) = self.state(!self.has(Flaw::PublishesUncommitted)).map(|state| Rc::clone(&state.map))
         else {
@@ -160,7 +158,7 @@ impl Sharded {
     }
 
     fn take_office(&mut self, context: &mut Context<'_, Self>) {
-        context.note(note::ELECTED);
+        context.note(Note::Elected);
         self.observed = Observations::default();
         for (node, silent) in (0..).map(NodeId).zip(&mut self.silent) {
             *silent = if node == self.me || self.up.contains(&node) { 0 } else { SILENT };

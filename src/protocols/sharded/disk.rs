@@ -1,20 +1,19 @@
 //! A node's disk: its copy of the shard map, its replicas of shards, the data that has arrived for new ones, and its part of the
 //! controller.
 
-use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::Durable;
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Protocol;
+use netsplit_sim::protocol::Configuration;
 use netsplit_sim::sharding::{Move, Shard, ShardId, ShardMap};
 
 use super::Flaw;
-use super::member::{Image, Member};
+use super::member::{Family, Image, Member};
 use super::shard_map::ControllerState;
 use crate::partitioning::Layout;
 use crate::portable::Part;
+use crate::prelude::*;
 use crate::raft::Raft;
 
 /// The records, without the replicas' data.
@@ -26,7 +25,7 @@ pub struct Records {
     /// On the only controller, this is its state. With a replicated controller, it is the state before the first decision.
     pub controller: Option<Rc<ControllerState>>,
     /// Every parameter set that this node has served with. Writes acknowledged under earlier ones count too.
-    pub used: Rc<Vec<Vec<u64>>>,
+    pub used: Rc<Vec<Configuration>>,
 }
 
 #[derive(Clone)]
@@ -83,15 +82,17 @@ pub struct Disk {
     pub flaw: Option<Flaw>,
     /// Whether a client uses the level `one`. A single replica can then complete a request, so a handover seals them all.
     pub seals_all: bool,
-    /// The layout of a [single group](mod@super::single_group), whose parameters are only its protocol's. It is configuration and not
-    /// data, so it survives a wipe.
+    /// The shards' protocol. It is `None` only on the placeholder that the kernel keeps while the node has its disk. Like the fields
+    /// before and after it, it is configuration and not data, so it survives a wipe.
+    pub(super) family: Option<&'static Family>,
+    /// The layout of a [single group](super::single_group), whose settings have none.
     pub single_group: Option<Rc<Layout>>,
 }
 
 #[watched]
 impl Disk {
-    pub fn new(flaw: Option<Flaw>, single_group: Option<Rc<Layout>>) -> Self {
-        Self { flaw, single_group, ..Self::default() }
+    pub(super) fn new(family: &'static Family, flaw: Option<Flaw>, single_group: Option<Rc<Layout>>) -> Self {
+        Self { family: Some(family), flaw, single_group, ..Self::default() }
     }
 
     /// Mutable access to the records. The caller must request a sync.
@@ -126,7 +127,12 @@ impl Disk {
 
 impl Durable for Disk {
     fn wiped(&self) -> Self {
-        Self { seals_all: self.seals_all, ..Self::new(None, self.single_group.clone()) }
+        Self {
+            seals_all: self.seals_all,
+            family: self.family,
+            single_group: self.single_group.clone(),
+            ..Self::default()
+        }
     }
 
     fn synced(&mut self) {
@@ -135,7 +141,7 @@ impl Durable for Disk {
             self.leaving.clear();
         }
         self.members.values_mut().for_each(|member| member.synced());
-        self.raft.iter_mut().for_each(|raft| raft.stable().synced());
+        self.raft.iter_mut().for_each(|raft| Protocol::disk(&mut **raft).synced());
     }
 
     fn lose_unsynced(&mut self) {
@@ -148,6 +154,6 @@ impl Durable for Disk {
         self.members.extend(std::mem::take(&mut self.leaving));
         self.members.retain(|id, _| had(id));
         self.members.values_mut().for_each(|member| member.lose_unsynced());
-        self.raft.iter_mut().for_each(|raft| raft.stable().lose_unsynced());
+        self.raft.iter_mut().for_each(|raft| Protocol::disk(&mut **raft).lose_unsynced());
     }
 }

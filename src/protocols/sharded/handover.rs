@@ -2,20 +2,18 @@
 //! copied yet, and decides the initial data of every new member. The collector writes that data to disk before sending it, so
 //! a crash can't change it.
 
-use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
 use netsplit_sim::collections::ordered::OrderedMap;
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Context;
 use netsplit_sim::sharding::{Move, Shard, ShardId, ShardMap};
 
 use super::disk::{Arrival, Copy, State};
 use super::member::{Image, Parcel};
 use super::message::{Control, Digests, Holds, Message};
 use super::receiving::parts;
-use super::{Flaw, Sent, Sharded, note};
+use super::{Flaw, Note, Sent, Sharded};
 use crate::portable::Part;
+use crate::prelude::*;
 
 /// A member's response to a request to seal.
 #[derive(Clone, Debug)]
@@ -108,7 +106,7 @@ impl Sharded {
         if self.disk.seals_all {
             return members;
         }
-        let needed = |used: &Vec<u64>| (self.family.sealed_by)(&self.family.fitted(used, members), members);
+        let needed = |used| (self.family.sealed_by)(&self.family.fitted(used, members), members);
         self.disk.records.used.iter().map(needed).max().unwrap_or(members)
     }
 
@@ -170,7 +168,7 @@ impl Sharded {
                 let parcels = self.packed(from, &parts);
                 self.find(to, parcels);
             } else if self.sent.insert(Sent::Fetch(to, from, member)) {
-                let parts = parts.into_iter().take(self.layout.chunk()).collect();
+                let parts = parts.into_iter().take(self.chunk()).collect();
                 self.health.expect(member);
                 self.send(member, Message::Fetch { to, from, parts }, context);
             }
@@ -206,7 +204,7 @@ impl Sharded {
             if !self.has(Flaw::ForgetsSeals) {
                 self.save(context);
             }
-            context.note(note::SEALED);
+            context.note(Note::Sealed);
             self.take_back(from, context);
         }
         let member = self.disk.members.get(&from)?;
@@ -239,7 +237,7 @@ impl Sharded {
                 self.disk.drop_copy(id);
             } else if let Some(copy) = self.disk.copy(id) {
                 copy.state = State::Serving;
-                context.note(note::UNSEALED);
+                context.note(Note::Unsealed);
                 self.reboot_member(id);
                 self.with_member(id, context, |member, around| member.start(around));
             }
@@ -357,7 +355,7 @@ impl Sharded {
         };
         let here = |part: &Part, digest: u64| arrival.parcels.get(part).filter(|own| own.digest == digest);
         let lacking = settled.iter().filter(|(part, digest)| here(part, *digest).is_none());
-        let lacking: Vec<Part> = lacking.map(|(part, _)| *part).take(self.layout.chunk()).collect();
+        let lacking: Vec<Part> = lacking.map(|(part, _)| *part).take(self.chunk()).collect();
         if lacking.is_empty() {
             let image =
                 settled.iter().filter_map(|(part, digest)| Some((*part, here(part, *digest)?.clone())));
@@ -385,15 +383,15 @@ impl Sharded {
         let image = Rc::new(image);
         // A member that missed the handover may need the data after the collector has failed.
         copy.image = Some(Rc::clone(&image));
-        let fitted = self.fitted(&self.inner, &members);
+        let fitted = self.fitted(&members);
         let member = (self.family.make)(place, members.len() as u16, &fitted, Some((id.0, &image)));
         self.disk.members.insert(id, member);
         self.give_membership(id);
         self.save(context);
-        context.note(note::INSTALLED);
+        context.note(Note::Installed);
         self.with_member(id, context, |member, around| member.start(around));
         self.try_held(context);
-        self.step_after(netsplit_sim::time::Span(1), context);
+        self.step_after(Span(1), context);
     }
 
     pub(super) fn installed(&mut self, by: NodeId, shard: ShardId, context: &mut Context<'_, Self>) {

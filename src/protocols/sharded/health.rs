@@ -7,14 +7,12 @@
 use std::rc::Rc;
 
 use netsplit_sim::collections::ordered::OrderedMap;
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Context;
 use netsplit_sim::sharding::Move;
-use netsplit_watch_macro::watched;
 
 use super::disk::Arrival;
 use super::message::{Control, Message, Report};
 use super::{SILENT, Sharded};
+use crate::prelude::*;
 
 /// The first ping follows this many intervals after a request, so that a busy pair of nodes rarely needs one.
 const FIRST_PING: u32 = 2;

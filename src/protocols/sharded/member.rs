@@ -1,50 +1,45 @@
 //! A type-erased replica of one shard, so that a single `Sharded` can host replicas of any protocol.
 
-use netsplit_watch_macro::watched;
 use std::any::Any;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
-use std::sync::OnceLock;
 
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::durable::Durable;
-use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, NodeId, OpId, Value};
+use netsplit_sim::frame::Leaderless;
 use netsplit_sim::observe::caption::{Caption, Lane};
-use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{
-    About, Answer, Context, Environment, Fates, HealthCheck, InnerEffects, Label, Level, Parameter, Protocol,
-    Range, Readiness, Request, TimerId, Token,
+    About, Carries, Commands, Configuration, Described, Environment, Fates, InnerEffects, Parameter, Range,
+    Token,
 };
 use netsplit_sim::sharding::Membership;
-use netsplit_sim::time::Span;
 
 use super::about::{OWN_MESSAGES, OWN_NOTES, OWN_TIMERS};
 use crate::portable::{Parcels, Part, Portable};
+use crate::prelude::*;
 use crate::supervision::{Standing, Supervision};
 
 /// The functions that the sharding layer needs from a protocol. There is one for each shardable protocol.
 pub(crate) struct Family {
     pub about: fn() -> About,
-    /// The description of a sharded cluster that runs it.
-    pub about_with_layer: fn() -> About,
+    /// See [`Guarantees::contract`].
+    pub contract: fn(&Configuration, u16) -> Contract,
     /// Creates a replica, either empty or from initial data.
     pub make: Make,
     /// See [`Portable::sealed_by`].
-    pub sealed_by: fn(&[u64], u16) -> u16,
+    pub sealed_by: fn(&Configuration, u16) -> u16,
     /// See [`Portable::allows`].
     pub allows: fn(u8) -> bool,
     /// See [`Portable::supervision`].
-    pub supervision: fn(&[u64]) -> Option<Supervision>,
+    pub supervision: fn(&Configuration) -> Option<Supervision>,
     /// Merges two parcels of the same part.
     pub merge: fn(&Parcel, &Parcel) -> Parcel,
 }
 
-/// Creates a replica from its index, the number of members, their parameters, and its initial data with its generation.
-type Make = fn(NodeId, u16, &[u64], Option<(u32, &Image)>) -> Box<dyn Member>;
+/// Creates a replica from its index, the number of members, their settings, and its initial data with its generation.
+type Make = fn(NodeId, u16, &Configuration, Option<(u32, &Image)>) -> Box<dyn Member>;
 
 /// A shard's initial data.
 pub(super) type Image = OrderedMap<Part, Parcel>;
@@ -96,7 +91,7 @@ pub struct MemberEffects {
 pub trait Member: Any {
     fn copied(&self) -> Box<dyn Member>;
     /// Restarts after a crash of its node.
-    fn reboot(&mut self, me: NodeId, members: u16, parameters: &[u64]);
+    fn reboot(&mut self, me: NodeId, members: u16, configuration: &Configuration);
     /// See [`Durable`].
     fn synced(&mut self);
     fn lose_unsynced(&mut self);
@@ -110,7 +105,11 @@ pub trait Member: Any {
     fn message(&mut self, from: NodeId, wire: &Wire, environment: &mut Environment<'_>) -> MemberEffects;
     /// `None` if the timer is not its own.
     fn timer(&mut self, id: TimerId, environment: &mut Environment<'_>) -> Option<MemberEffects>;
-    fn configure(&mut self, parameters: &[u64], environment: &mut Environment<'_>) -> MemberEffects;
+    fn configure(
+        &mut self,
+        configuration: &Configuration,
+        environment: &mut Environment<'_>,
+    ) -> MemberEffects;
     fn command(
         &mut self,
         command: u8,
@@ -130,7 +129,7 @@ pub trait Member: Any {
     fn rank(&self) -> (u64, u64);
     /// See [`Protocol::keeps_key`].
     fn keeps_key(&self, key: Key) -> bool;
-    /// See [`Protocol::forwards`].
+    /// See [`Portable::forwards`].
     fn forwards(&self, call: Call, level: Level) -> bool;
     /// See [`Protocol::readiness`].
     fn readiness(&self, check: &HealthCheck) -> Readiness;
@@ -140,18 +139,10 @@ pub trait Member: Any {
     fn completes(&self, call: Call, reached: Nodes) -> bool;
     /// See [`Portable::path`].
     fn path(&self, call: Call) -> Option<Vec<NodeId>>;
-    /// [`Protocol::leaderless`] for the group that this replica belongs to.
-    fn leaderless(
-        &self,
-        group: &[Option<&dyn Member>],
-        carries: &dyn Fn(NodeId, NodeId) -> bool,
-    ) -> Option<Leaderless>;
+    /// [`Drawing::leaderless`] for the group that this replica belongs to.
+    fn leaderless(&self, group: &[Option<&dyn Member>], carries: Carries<'_>) -> Option<Leaderless>;
     /// See [`Protocol::keeps`].
-    fn keeps(&self, written: &Written) -> bool;
-    /// See [`Protocol::remembers`].
-    fn remembers(&self, written: &Written) -> bool;
-    /// See [`Protocol::has_wall_clock_timers`].
-    fn has_wall_clock_timers(&self) -> bool;
+    fn keeps(&self, written: &Written, place: Place) -> bool;
     fn view(&self, view: &mut ReplicaView);
     fn inspect(&self, inspection: &mut Inspection);
     fn footprint(&self) -> usize;
@@ -189,7 +180,7 @@ impl<P: Portable> Live<P> {
             self.timers.push((*id, *timer));
         }
         self.timers.retain(|(id, _)| !effects.cancelled.contains(id));
-        let label = |timer| OWN_TIMERS + P::timer_label(timer);
+        let label = |timer: P::Timer| OWN_TIMERS + timer.kind();
         MemberEffects {
             sends: effects.sends.into_iter().map(|(to, message)| (to, wire::<P>(message))).collect(),
             replies: effects.replies,
@@ -211,17 +202,20 @@ impl<P: Portable> Member for Live<P> {
         Box::new(self.clone())
     }
 
-    fn reboot(&mut self, me: NodeId, members: u16, parameters: &[u64]) {
-        let disk = std::mem::take(self.replica.stable());
-        *self = Self { replica: P::boot(me, members, parameters, disk), timers: Vec::new() };
+    fn reboot(&mut self, me: NodeId, members: u16, configuration: &Configuration) {
+        let disk = std::mem::take(self.replica.disk());
+        *self = Self {
+            replica: P::boot(me, members, &P::Settings::read(configuration), disk),
+            timers: Vec::new(),
+        };
     }
 
     fn synced(&mut self) {
-        self.replica.stable().synced();
+        self.replica.disk().synced();
     }
 
     fn lose_unsynced(&mut self) {
-        self.replica.stable().lose_unsynced();
+        self.replica.disk().lose_unsynced();
     }
 
     fn start(&mut self, environment: &mut Environment<'_>) -> MemberEffects {
@@ -249,8 +243,13 @@ impl<P: Portable> Member for Live<P> {
         Some(self.run(environment, None, &|replica, inner| replica.on_timer(timer, inner)))
     }
 
-    fn configure(&mut self, parameters: &[u64], environment: &mut Environment<'_>) -> MemberEffects {
-        self.run(environment, None, &|replica, inner| replica.on_configure(parameters, inner))
+    fn configure(
+        &mut self,
+        configuration: &Configuration,
+        environment: &mut Environment<'_>,
+    ) -> MemberEffects {
+        let settings = P::Settings::read(configuration);
+        self.run(environment, None, &|replica, inner| replica.on_order(Order::Configure(&settings), inner))
     }
 
     fn command(
@@ -259,7 +258,11 @@ impl<P: Portable> Member for Live<P> {
         target: Option<NodeId>,
         environment: &mut Environment<'_>,
     ) -> MemberEffects {
-        self.run(environment, None, &|replica, inner| replica.on_command(command, target, inner))
+        self.run(environment, None, &|replica, inner| {
+            if let Some(command) = P::Command::at(command) {
+                replica.on_order(Order::Command(command, target), inner);
+            }
+        })
     }
 
     fn set_membership(&mut self, membership: Membership) {
@@ -279,7 +282,7 @@ impl<P: Portable> Member for Live<P> {
     }
 
     fn lane(&self, key: Key) -> Lane {
-        self.replica.lane(key)
+        (P::DRAWING.lane)(&self.replica, key)
     }
 
     fn pack(&self, part: Part) -> Option<Parcel> {
@@ -314,21 +317,13 @@ impl<P: Portable> Member for Live<P> {
         self.replica.path(call)
     }
 
-    fn leaderless(
-        &self,
-        group: &[Option<&dyn Member>],
-        carries: &dyn Fn(NodeId, NodeId) -> bool,
-    ) -> Option<Leaderless> {
+    fn leaderless(&self, group: &[Option<&dyn Member>], carries: Carries<'_>) -> Option<Leaderless> {
         let replicas: Vec<Option<&P>> = group.iter().map(|member| member.and_then(replica_of::<P>)).collect();
-        P::leaderless(&replicas, carries)
+        (P::DRAWING.leaderless)(&replicas, carries)
     }
 
-    fn keeps(&self, written: &Written) -> bool {
-        self.replica.keeps(written)
-    }
-
-    fn remembers(&self, written: &Written) -> bool {
-        self.replica.remembers(written)
+    fn keeps(&self, written: &Written, place: Place) -> bool {
+        self.replica.keeps(written, place)
     }
 
     fn view(&self, view: &mut ReplicaView) {
@@ -336,30 +331,12 @@ impl<P: Portable> Member for Live<P> {
     }
 
     fn inspect(&self, inspection: &mut Inspection) {
-        self.replica.inspect(inspection);
-    }
-
-    fn has_wall_clock_timers(&self) -> bool {
-        self.replica.has_wall_clock_timers()
+        (P::DRAWING.inspect)(&self.replica, inspection);
     }
 
     fn footprint(&self) -> usize {
         self.replica.footprint()
     }
-}
-
-/// By protocol index. A node boots from its parameters alone, so it has to look up its protocol. The table is filled at run
-/// time, so that a program links only the protocols that it runs in shards.
-static FAMILIES: [OnceLock<&Family>; crate::COUNT] = [const { OnceLock::new() }; crate::COUNT];
-
-pub(super) fn register(protocol: u16, family: &'static Family) {
-    let id = |about: fn() -> About| about().id;
-    let registered = FAMILIES[usize::from(protocol)].get_or_init(|| family);
-    debug_assert_eq!(id(registered.about), id(family.about), "the layout names another protocol");
-}
-
-pub(super) fn family(protocol: u16) -> &'static Family {
-    FAMILIES[usize::from(protocol)].get().expect("building the cluster has registered its protocol")
 }
 
 fn replica_of<P: Protocol>(member: &dyn Member) -> Option<&P> {
@@ -374,19 +351,19 @@ fn digest(content: &impl Hash) -> u64 {
 }
 
 fn wire<P: Protocol>(message: P::Message) -> Wire {
-    let label = P::label(&message);
+    let label = message.label();
     let label = Label { kind: OWN_MESSAGES + label.kind, ..label };
-    let is_forwarded_request = P::is_forwarded_request(&message);
+    let is_forwarded_request = message.is_forwarded_request();
     Wire {
         digest: digest(&message),
         label,
         is_forwarded_request,
         content: Rc::new(message),
         forge: forge::<P>,
-        caption: |content| P::caption(content.downcast_ref()?),
+        caption: |content| content.downcast_ref::<P::Message>()?.caption(),
         carries: |content, each| {
-            if let Some(message) = content.downcast_ref() {
-                P::carries(message, each);
+            if let Some(message) = content.downcast_ref::<P::Message>() {
+                message.carries(each);
             }
         },
     }
@@ -395,7 +372,7 @@ fn wire<P: Protocol>(message: P::Message) -> Wire {
 fn forge<P: Protocol>(content: &dyn Any, value: Value) -> Wire {
     let mut message =
         content.downcast_ref::<P::Message>().expect("the shards of a cluster run one protocol").clone();
-    P::forge(&mut message, value);
+    message.forge(value);
     wire::<P>(message)
 }
 
@@ -436,18 +413,18 @@ impl Hash for Parcel {
 impl Family {
     pub(crate) const fn of<P: Portable>() -> Self {
         Self {
-            about: P::about,
-            about_with_layer: super::about::<P>,
+            about: About::of::<P>,
+            contract: |configuration, members| P::Settings::read(configuration).contract(members),
             make: make::<P>,
-            sealed_by: P::sealed_by,
-            allows: P::allows,
-            supervision: P::supervision,
+            sealed_by: |configuration, members| P::sealed_by(&P::Settings::read(configuration), members),
+            allows: |command| P::Command::at(command).is_none_or(P::allows),
+            supervision: |configuration| P::supervision(&P::Settings::read(configuration)),
             merge: merge::<P>,
         }
     }
 
-    /// Limits parameters to a group of this size, because a shard may have fewer replicas than another.
-    pub(super) fn fitted(&self, parameters: &[u64], members: u16) -> Vec<u64> {
+    /// Limits settings to a group of this size, because a shard may have fewer replicas than another. The result has no regions.
+    pub(super) fn fitted(&self, configuration: &Configuration, members: u16) -> Configuration {
         let fit = |(parameter, &value): (&Parameter, &u64)| match parameter.range {
             Range::Replicas { .. } => {
                 let (least, most) = parameter.range.bounds(members);
@@ -455,18 +432,19 @@ impl Family {
             }
             _ => value,
         };
-        (self.about)().parameters.iter().zip(parameters).map(fit).collect()
+        (self.about)().parameters.iter().zip(&configuration.values).map(fit).collect::<Vec<_>>().into()
     }
 }
 
 fn make<P: Portable>(
     me: NodeId,
     members: u16,
-    parameters: &[u64],
+    configuration: &Configuration,
     image: Option<(u32, &Image)>,
 ) -> Box<dyn Member> {
+    let settings = P::Settings::read(configuration);
     let disk = match image {
-        None => P::Stable::default(),
+        None => P::Disk::default(),
         Some((generation, image)) => {
             let typed = |parcel: &Parcel| {
                 Rc::clone(&parcel.content)
@@ -474,10 +452,10 @@ fn make<P: Portable>(
                     .expect("the shards of a cluster run one protocol")
             };
             let parcels: Parcels<P> = image.iter().map(|(part, parcel)| (*part, typed(parcel))).collect();
-            P::unpack(me, members, parameters, generation, &parcels)
+            P::unpack(me, members, &settings, generation, &parcels)
         }
     };
-    Box::new(Live { replica: P::boot(me, members, parameters, disk), timers: Vec::new() })
+    Box::new(Live { replica: P::boot(me, members, &settings, disk), timers: Vec::new() })
 }
 
 fn merge<P: Portable>(one: &Parcel, other: &Parcel) -> Parcel {

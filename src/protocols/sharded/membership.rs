@@ -5,16 +5,13 @@
 
 use std::rc::Rc;
 
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Context;
 use netsplit_sim::sharding::{Membership, Shard, ShardId, ShardMap};
-use netsplit_watch_macro::watched;
 
-use super::about::note;
 use super::message::{Control, ReplicaReport};
 use super::next_membership::{Liveness, Replica, next_membership};
 use super::shard_map::ControllerState;
-use super::{Flaw, Sharded, Timer};
+use super::{Flaw, Note, Sharded, Timer};
+use crate::prelude::*;
 use crate::supervision::Supervision;
 
 /// A node's last heartbeat, on the controller's leader.
@@ -142,10 +139,10 @@ impl Sharded {
                 one.members.iter().any(|member| !other.members.contains(member))
             };
             for (has_happened, note) in [
-                (has_more(&old, new), note::DROPPED),
-                (has_more(new, &old), note::ADDED),
+                (has_more(&old, new), Note::Dropped),
+                (has_more(new, &old), Note::Added),
                 // A forced epoch can have the same number as the one before it.
-                (new.leader_since != old.leader_since || new.leader() != old.leader(), note::PROMOTED),
+                (new.leader_since != old.leader_since || new.leader() != old.leader(), Note::Promoted),
             ] {
                 if has_happened {
                     context.note(note);

@@ -2,16 +2,79 @@
 
 use std::rc::Rc;
 
-use netsplit_sim::ids::{ClientId, Key, NodeId, OpId, Value};
+use netsplit_sim::ids::ClientId;
 use netsplit_sim::observe::caption::{Caption, Topic};
-use netsplit_sim::protocol::{Answer, Label, Protocol, Request, SessionToken, Token};
+use netsplit_sim::protocol::{Described, SessionToken, Token};
 use netsplit_sim::sharding::{ShardId, ShardMap};
 
-use super::about::FIRST_CONTROL;
+use super::about::OWN_MESSAGES;
 use super::member::{Parcel, Wire};
 use crate::portable::Part;
+use crate::prelude::*;
 use crate::raft;
 use crate::supervision::Standing;
+
+kinds! {
+    #[derive(Clone, Copy)]
+    pub enum MessageKind {
+        /// A node forwards a request to a node that holds its key.
+        Forward,
+        /// A node returns a request that used an old shard map, along with the newer map.
+        Bounce,
+        /// A node asks a shard for its part of a query.
+        QueryPart = "Query part",
+        /// A shard returns its part of a query.
+        PartDone = "Part done",
+        /// The shard map says which nodes hold which keys.
+        Map,
+        /// A node requests a newer shard map.
+        WantMap = "Want map",
+        /// A node reports its health and load to the controller.
+        Report,
+        /// The controller lists the nodes that seem to be up.
+        Alive,
+        /// A new member of a shard asks an old one for the next keys.
+        Pull,
+        /// An old member of a shard sends keys to a new one.
+        Parcels,
+        /// An old member of a shard is asked to stop serving it.
+        Seal,
+        /// An old member has stopped serving, and says what it holds.
+        Sealed,
+        /// A node requests the keys that changed during the transfer.
+        Fetch,
+        /// A node sends the keys that changed during the transfer.
+        Fetched,
+        /// The sender specifies the exact data that a new shard starts with.
+        Settled,
+        /// Each member of a new shard has all the data that the shard starts with.
+        Installed,
+        /// A new shard is ready to take over.
+        Finished,
+        /// Several messages sent as one.
+        Batch,
+        // From here on, the kinds of `Control`.
+        /// The controller’s members elect a leader, or replicate its decisions.
+        Controller,
+        /// The controller’s leader tells a node where to send its reports.
+        ControllerLeader = "Controller leader",
+        /// A node checks whether a replica is responding.
+        Ping,
+        /// A node responds to a ping, or announces that it was promoted by force.
+        Pong,
+        /// A member that missed its shard’s handover asks the others for the initial data.
+        WantData = "Want data",
+        /// A node tells the controller that it is alive, and which change of members it proposes.
+        ControllerHeartbeat = "Controller heartbeat",
+    }
+}
+
+/// By label: whether a kind of message belongs to the controller or to failure detection.
+pub(super) fn control_kinds() -> Rc<[bool]> {
+    use MessageKind::{Alive, Controller, Finished, Map, Report, WantMap};
+    let manages = [Map, WantMap, Report, Alive, Finished].map(|kind| kind.kind());
+    (0..OWN_MESSAGES).map(|label| label >= Controller.kind() || manages.contains(&label)).collect()
+}
 
 /// Work for a node that holds its key.
 #[derive(Clone, Hash)]
@@ -148,20 +211,20 @@ pub struct ReplicaReport {
 impl Control {
     fn bytes(&self) -> u32 {
         match self {
-            Self::Raft(message) => <raft::Raft as Protocol>::label(message).bytes + message.decision_bytes(),
+            Self::Raft(message) => message.label().bytes + message.decision_bytes(),
             Self::Heartbeat(standings) => SMALL + 32 * standings.len() as u32,
             _ => SMALL,
         }
     }
 
-    fn index(&self) -> u8 {
+    fn kind(&self) -> MessageKind {
         match self {
-            Self::Raft(_) => 0,
-            Self::Leader(_) => 1,
-            Self::Ping => 2,
-            Self::Pong | Self::Forced(_) => 3,
-            Self::WantData(_) => 4,
-            Self::Heartbeat(_) => 5,
+            Self::Raft(_) => MessageKind::Controller,
+            Self::Leader(_) => MessageKind::ControllerLeader,
+            Self::Ping => MessageKind::Ping,
+            Self::Pong | Self::Forced(_) => MessageKind::Pong,
+            Self::WantData(_) => MessageKind::WantData,
+            Self::Heartbeat(_) => MessageKind::ControllerHeartbeat,
         }
     }
 }
@@ -247,41 +310,49 @@ fn parcels_bytes(parcels: &[(Part, Parcel)]) -> u32 {
     SMALL + parcels.iter().map(|(_, parcel)| 8 + parcel.bytes).sum::<u32>()
 }
 
-impl Message {
-    pub fn label(&self) -> Label {
-        let own = |kind, bytes, op| Label { kind, bytes, op, version: None };
+impl protocol::Message for Message {
+    type Kind = MessageKind;
+
+    fn label(&self) -> Label {
+        let own = |kind: MessageKind, bytes, op| Label { op, ..Label::new(&kind, bytes) };
         match self {
             Self::Member { wire, .. } => Label { bytes: wire.label.bytes + 8, ..wire.label },
-            Self::Forward { job: job @ Job::One { .. }, .. } => own(0, job.bytes(), job.op()),
-            Self::Bounce { job, map } => own(1, job.bytes() + map_bytes(map), job.op()),
-            Self::Forward { job, .. } => own(2, job.bytes(), None),
-            Self::PartsDone(answers, _) => own(3, SMALL + 24 * answers.len() as u32, None),
-            Self::Map(map) => own(4, map_bytes(map), None),
-            Self::WantMap => own(5, SMALL, None),
-            Self::Report(report) => own(6, SMALL + 8 * report.served.len() as u32, None),
-            Self::Alive { up, .. } => own(7, SMALL + 2 * up.len() as u32, None),
-            Self::Pull { .. } => own(8, SMALL, None),
-            Self::Parcels { parcels, .. } => own(9, parcels_bytes(parcels), None),
-            Self::Seal { .. } => own(10, SMALL, None),
-            Self::Sealed { holds, .. } => {
-                own(11, SMALL + 12 * holds.as_ref().map_or(0, |holds| holds.parts.len()) as u32, None)
+            Self::Forward { job: job @ Job::One { .. }, .. } => {
+                own(MessageKind::Forward, job.bytes(), job.op())
             }
-            Self::Fetch { parts, .. } => own(12, SMALL + 4 * parts.len() as u32, None),
-            Self::Fetched { parcels, .. } => own(13, parcels_bytes(parcels), None),
-            Self::Settled { parts, .. } => own(14, SMALL + 12 * parts.len() as u32, None),
-            Self::Installed { .. } => own(15, SMALL, None),
-            Self::Finished { .. } => own(16, SMALL, None),
+            Self::Bounce { job, map } => own(MessageKind::Bounce, job.bytes() + map_bytes(map), job.op()),
+            Self::Forward { job, .. } => own(MessageKind::QueryPart, job.bytes(), None),
+            Self::PartsDone(answers, _) => {
+                own(MessageKind::PartDone, SMALL + 24 * answers.len() as u32, None)
+            }
+            Self::Map(map) => own(MessageKind::Map, map_bytes(map), None),
+            Self::WantMap => own(MessageKind::WantMap, SMALL, None),
+            Self::Report(report) => own(MessageKind::Report, SMALL + 8 * report.served.len() as u32, None),
+            Self::Alive { up, .. } => own(MessageKind::Alive, SMALL + 2 * up.len() as u32, None),
+            Self::Pull { .. } => own(MessageKind::Pull, SMALL, None),
+            Self::Parcels { parcels, .. } => own(MessageKind::Parcels, parcels_bytes(parcels), None),
+            Self::Seal { .. } => own(MessageKind::Seal, SMALL, None),
+            Self::Sealed { holds, .. } => own(
+                MessageKind::Sealed,
+                SMALL + 12 * holds.as_ref().map_or(0, |holds| holds.parts.len()) as u32,
+                None,
+            ),
+            Self::Fetch { parts, .. } => own(MessageKind::Fetch, SMALL + 4 * parts.len() as u32, None),
+            Self::Fetched { parcels, .. } => own(MessageKind::Fetched, parcels_bytes(parcels), None),
+            Self::Settled { parts, .. } => own(MessageKind::Settled, SMALL + 12 * parts.len() as u32, None),
+            Self::Installed { .. } => own(MessageKind::Installed, SMALL, None),
+            Self::Finished { .. } => own(MessageKind::Finished, SMALL, None),
             Self::Own(wire) => wire.label,
             Self::Routine(message) => message.label(),
-            Self::Control(control) => own(FIRST_CONTROL + control.index(), control.bytes(), None),
+            Self::Control(control) => own(control.kind(), control.bytes(), None),
             Self::Batch(messages) => {
                 let labels = messages.iter().map(Self::label);
-                own(17, SMALL + labels.map(|label| label.bytes).sum::<u32>(), None)
+                own(MessageKind::Batch, SMALL + labels.map(|label| label.bytes).sum::<u32>(), None)
             }
         }
     }
 
-    pub(super) fn caption(&self) -> Option<Caption> {
+    fn caption(&self) -> Option<Caption> {
         match self {
             Self::Own(wire) => wire.caption(),
             Self::Routine(_) => Some(Caption::word(Topic::Routine, "controller")),
@@ -289,7 +360,7 @@ impl Message {
         }
     }
 
-    pub(super) fn carries(&self, each: &mut dyn FnMut(OpId)) {
+    fn carries(&self, each: &mut dyn FnMut(OpId)) {
         match self {
             Self::Member { wire, .. } | Self::Own(wire) => wire.carries(each),
             Self::Forward { job, .. } | Self::Bounce { job, .. } => {
@@ -301,7 +372,7 @@ impl Message {
         }
     }
 
-    pub(super) fn is_forwarded_request(&self) -> bool {
+    fn is_forwarded_request(&self) -> bool {
         match self {
             Self::Forward { .. } => true,
             Self::Member { wire, .. } | Self::Own(wire) => wire.is_forwarded_request,
@@ -311,7 +382,7 @@ impl Message {
     }
 
     /// Replaces every value, for a Byzantine node. Parcels stay unchanged, because no node could detect a forged one.
-    pub fn forge(&mut self, value: Value) {
+    fn forge(&mut self, value: Value) {
         match self {
             Self::Member { wire, .. } | Self::Own(wire) => wire.forge(value),
             Self::Forward { job, .. } | Self::Bounce { job, .. } => job.forge(value),

@@ -41,39 +41,28 @@ mod replicas;
 mod routing;
 mod scatter_gather;
 mod sessions;
+mod settings;
 mod shard_map;
 mod single_group;
 mod survey;
 mod view;
 
-use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
-use netsplit_sim::action::Reshape;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
-use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
-use netsplit_sim::history::{Call, QueryId};
-use netsplit_sim::ids::{Key, NodeId, OpId, Value};
-use netsplit_sim::observe::caption::{Caption, Lane};
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::observe::service::{RecordedSurvey, Surroundings};
-use netsplit_sim::protocol::{
-    About, Answer, Ask, Context, Environment, Fault, HealthCheck, Joining, Label, Level, Load, Protocol,
-    Readiness, Request, SessionToken, Survives, TimerId,
-};
+use netsplit_sim::history::QueryId;
+use netsplit_sim::protocol::{Ask, Configuration, Environment, Host, Joining, Listed, SessionToken};
 use netsplit_sim::setup::Setup;
-use netsplit_sim::sharding::{ControllerStatus, ShardId, ShardMap, Traffic};
-use netsplit_sim::time::Span;
+use netsplit_sim::sharding::{ShardId, Traffic};
 
 use crate::partitioning::Layout;
 use crate::portable::Portable;
-use crate::raft;
-pub use about::{Routing, about, note, with_layer};
+use crate::prelude::*;
+pub use about::{Note, Refusal, Routing, Timer, with_layer};
 pub use contract::contract;
 pub use flaws::Flaw;
 pub(crate) use member::Family;
-pub use single_group::single_group;
 
 use controller::Observations;
 use disk::{Disk, State};
@@ -82,6 +71,7 @@ use health::Health;
 use member::{Member, MemberEffects};
 use message::{Control, Job, Message};
 use scatter_gather::Query;
+use settings::Settings;
 
 /// How often nodes report to the controller.
 const REPORT: Span = Span::from_ms(250);
@@ -99,7 +89,8 @@ pub struct Sharded {
     me: NodeId,
     /// This node's settings. The controller decides where the shards go.
     layout: Layout,
-    inner: Vec<u64>,
+    /// The settings of the shards' protocol.
+    inner: Configuration,
     family: &'static Family,
     /// Whether the shards' protocol deduplicates retries, so that a repeated request isn't executed twice.
     remembers: bool,
@@ -140,26 +131,6 @@ pub struct Sharded {
     outbox: OrderedMap<NodeId, Vec<Message>>,
 }
 
-#[derive(Clone, Copy, Debug)]
-pub enum Timer {
-    /// A timer of a shard's own protocol.
-    Member {
-        shard: ShardId,
-        id: TimerId,
-        label: u8,
-    },
-    /// Report to the controller. On its leader: check which nodes are silent.
-    Report,
-    Step,
-    Retry,
-    Linger,
-    Deadline(QueryId),
-    /// A timer of the controller's Raft group.
-    Controller(raft::Timer),
-    /// Send the controller a heartbeat. On its leader: review the memberships.
-    Heartbeat,
-}
-
 /// A message of a move that must not be repeated yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Sent {
@@ -174,14 +145,14 @@ enum Sent {
     Finished(ShardId),
 }
 
-/// A cluster that runs a protocol in shards. The parameters are a layout's words, and then the protocol's.
-pub fn build<P: Portable>(setup: &Setup, parameters: &[u64]) -> Cluster {
-    build_with::<P>(None, setup, parameters)
+/// A cluster that runs a protocol in shards, or as a single group if the configuration has no layout.
+pub fn build<P: Portable>(setup: &Setup, configuration: &Configuration) -> Cluster {
+    build_with::<P>(None, setup, configuration)
 }
 
 /// Like [`build`], optionally with a planted bug.
-pub fn build_with<P: Portable>(flaw: Option<Flaw>, setup: &Setup, parameters: &[u64]) -> Cluster {
-    cluster(const { &Family::of::<P>() }, flaw, setup, parameters)
+pub fn build_with<P: Portable>(flaw: Option<Flaw>, setup: &Setup, configuration: &Configuration) -> Cluster {
+    cluster(const { &Family::of::<P>() }, flaw, setup, configuration)
 }
 
 /// Not generic, so that the layer is compiled once, and can be downloaded without any protocol.
@@ -189,27 +160,21 @@ pub(crate) fn cluster(
     family: &'static Family,
     flaw: Option<Flaw>,
     setup: &Setup,
-    parameters: &[u64],
+    configuration: &Configuration,
 ) -> Cluster {
-    let (single_group, parameters) = single_group::split(setup, parameters);
-    let mut disk = Disk::new(flaw, single_group);
-    member::register(read(parameters, &disk).0.protocol, family);
-    disk.seals_all = setup
-        .clients
-        .iter()
-        .any(|client| [client.read_level, client.write_level].contains(&netsplit_sim::protocol::Level::One));
+    let single_group = configuration.layout.is_none().then(|| Rc::new(single_group::layout(setup)));
+    let mut disk = Disk::new(family, flaw, single_group);
+    disk.seals_all =
+        setup.clients.iter().any(|client| [client.read_level, client.write_level].contains(&Level::One));
     let disks = vec![disk; setup.nodes.len()];
-    Cluster::with_disks::<Sharded>(setup, parameters, disks)
-        .described(family.about_with_layer)
-        .with_control_kinds(about::control_kinds())
+    Cluster::with_disks::<Sharded>(setup, configuration, disks)
+        .described(|| with_layer((family.about)()))
+        .with_control_kinds(message::control_kinds())
 }
 
-fn read(words: &[u64], disk: &Disk) -> (Layout, Vec<u64>) {
-    if let Some(layout) = &disk.single_group {
-        return (Layout::clone(layout), words.to_vec());
-    }
-    let (layout, used) = Layout::from_words(words).expect("the parameters begin with a layout");
-    (layout, words[used..].to_vec())
+fn layout(settings: &Settings, disk: &Disk) -> Layout {
+    let layout = disk.single_group.as_deref().or(settings.layout.as_deref());
+    layout.expect("the settings of a cluster with shards have a layout").clone()
 }
 
 #[watched]
@@ -220,7 +185,7 @@ impl Sharded {
 
     /// Sends a message now, or adds it to a batch.
     fn send(&mut self, to: NodeId, message: Message, context: &mut Context<'_, Self>) {
-        let linger = self.layout.linger();
+        let linger = self.layout.settings.linger;
         if linger == Span::ZERO {
             context.send(to, self.marked(message));
             return;
@@ -285,7 +250,7 @@ impl Sharded {
         for made in 0..=asked.notes.len() {
             let reasons = asked.reasons.iter().filter(|(after, _)| *after == made && self.is_single_group());
             reasons.for_each(|(_, reason)| context.explain(reason));
-            asked.notes.get(made).into_iter().for_each(|note| context.note(*note));
+            asked.notes.get(made).into_iter().for_each(|note| context.environment().note(*note));
         }
         asked.visible.into_iter().for_each(|(key, op)| context.visible(key, op));
         context.hand_on(asked.fates);
@@ -309,6 +274,22 @@ impl Sharded {
         let serving: Vec<ShardId> = self.disk.members.keys().copied().filter(|&id| self.serves(id)).collect();
         for id in serving {
             self.with_member(id, context, |member, around| member.start(around));
+        }
+    }
+
+    fn configure(&mut self, settings: &Settings, context: &mut Context<'_, Self>) {
+        self.inner = settings.inner.clone();
+        self.use_parameters();
+        self.save(context);
+        let serving: Vec<ShardId> = self.disk.members.keys().copied().filter(|&id| self.serves(id)).collect();
+        for id in serving {
+            let Some(copy) = self.disk.records.copies.get(&id) else { continue };
+            let fitted = self.fitted(&copy.shard.members);
+            self.with_member(id, context, |member, around| member.configure(&fitted, around));
+        }
+        self.layout = layout(settings, &self.disk);
+        if !self.is_single_group() {
+            self.apply_parameters(context);
         }
     }
 
@@ -384,27 +365,41 @@ impl Sharded {
 
 #[watched]
 impl Protocol for Sharded {
+    type Settings = Settings;
     type Message = Message;
     type Timer = Timer;
-    type Stable = Disk;
+    type Note = Note;
+    type Command = Listed;
+    type Disk = Disk;
 
-    const JOINING: Joining = Joining::Controller;
+    const NAME: Name = about::NAME;
+    const ABILITIES: Abilities<Self> = Abilities {
+        joining: Joining::Controller,
+        host: Some(Host {
+            controller: Self::controller_status,
+            shard_map: |node| (!node.is_single_group()).then_some(&node.disk.records.map),
+            forwards: |node, request| node.passes_on(request.call, request.level),
+            load: Self::load_of,
+            survey: survey::survey,
+        }),
+        ..Abilities::NONE
+    };
+    const DRAWING: Drawing<Self> = Drawing {
+        inspect: Self::inspect,
+        lane: Self::lane,
+        leaderless: single_group::leaderless,
+        ..Drawing::NONE
+    };
 
-    fn about() -> About {
-        unreachable!("a cluster with shards is described by its protocol")
-    }
-
-    fn boot(me: NodeId, nodes: u16, parameters: &[u64], disk: Disk) -> Self {
-        let (layout, inner) = read(parameters, &disk);
-        let family = member::family(layout.protocol);
-        let contract = (crate::ALL[usize::from(layout.protocol)].contract)(&inner, layout.copies() as u16);
-        let retries = |survives: &netsplit_sim::protocol::Tolerance| {
-            survives.fault == Fault::Retry && survives.survives == Survives::Any
-        };
+    fn boot(me: NodeId, nodes: u16, settings: &Settings, disk: Disk) -> Self {
+        let (layout, family) = (layout(settings, &disk), disk.family.expect("`cluster` has made the disk"));
+        let contract = (family.contract)(&settings.inner, layout.copies() as u16);
+        let retries =
+            |tolerance: &Tolerance| tolerance.fault == Fault::Retry && tolerance.survives == Survives::Any;
         let mut node = Self {
             me,
             layout,
-            inner,
+            inner: settings.inner.clone(),
             family,
             remembers: contract.tolerances.iter().any(retries),
             resumed: disk.records.map.version > 0,
@@ -439,7 +434,7 @@ impl Protocol for Sharded {
                 .into_iter()
                 .for_each(|id| node.reboot_member(id));
             if let Some(mut raft) = node.disk.raft.take() {
-                node.boot_group(std::mem::take(raft.stable()));
+                node.boot_group(std::mem::take(Protocol::disk(&mut *raft)));
             }
         } else {
             node.create_records();
@@ -447,7 +442,7 @@ impl Protocol for Sharded {
         node
     }
 
-    fn stable(&mut self) -> &mut Disk {
+    fn disk(&mut self) -> &mut Disk {
         &mut self.disk
     }
 
@@ -456,7 +451,7 @@ impl Protocol for Sharded {
             // A node's initial state must survive even an immediate crash.
             self.save(context);
         } else if self.disk.arriving().next().is_some() {
-            context.note(note::RESUMED);
+            context.note(Note::Resumed);
         }
         self.start_members(context);
         self.start_group(context);
@@ -479,31 +474,6 @@ impl Protocol for Sharded {
     fn on_ask(&mut self, ask: Ask, context: &mut Context<'_, Self>) {
         self.ask(ask, context);
         self.finish_handler(context);
-    }
-
-    fn on_reshape(&mut self, number: u32, change: &Reshape, context: &mut Context<'_, Self>) {
-        self.reshape(number, change, context);
-        self.finish_handler(context);
-    }
-
-    fn controller(&self) -> Option<ControllerStatus> {
-        self.controller_status()
-    }
-
-    fn shard_map(&self) -> Option<&Rc<ShardMap>> {
-        (!self.is_single_group()).then_some(&self.disk.records.map)
-    }
-
-    fn forwards(&self, call: Call, level: Level) -> bool {
-        self.passes_on(call, level)
-    }
-
-    fn is_forwarded_request(message: &Message) -> bool {
-        message.is_forwarded_request()
-    }
-
-    fn load(&self, message: &Message) -> Load {
-        self.load_of(message)
     }
 
     fn on_message(&mut self, from: NodeId, message: Message, context: &mut Context<'_, Self>) {
@@ -556,111 +526,42 @@ impl Protocol for Sharded {
         self.finish_handler(context);
     }
 
-    fn on_configure(&mut self, parameters: &[u64], context: &mut Context<'_, Self>) {
-        let (layout, inner) = read(parameters, &self.disk);
-        self.inner = inner;
-        self.use_parameters();
-        self.save(context);
-        let serving: Vec<ShardId> = self.disk.members.keys().copied().filter(|&id| self.serves(id)).collect();
-        for id in serving {
-            let Some(copy) = self.disk.records.copies.get(&id) else { continue };
-            let fitted = self.fitted(&self.inner, &copy.shard.members);
-            self.with_member(id, context, |member, around| member.configure(&fitted, around));
-        }
-        self.layout = layout;
-        if !self.is_single_group() {
-            self.apply_parameters(context);
+    fn on_order(&mut self, order: Order<'_, Self>, context: &mut Context<'_, Self>) {
+        match order {
+            Order::Configure(settings) => self.configure(settings, context),
+            Order::Command(Listed(command), target) => self.pass_on_command(command, target, context),
+            Order::Reshape(number, change) => self.reshape(number, change, context),
         }
         self.finish_handler(context);
-    }
-
-    fn on_command(&mut self, command: u8, target: Option<NodeId>, context: &mut Context<'_, Self>) {
-        self.pass_on_command(command, target, context);
     }
 
     fn readiness(&self, check: &HealthCheck) -> Readiness {
         self.shard_readiness(check)
     }
 
-    fn forge(message: &mut Message, value: Value) {
-        message.forge(value);
-    }
-
-    fn carries(message: &Message, each: &mut dyn FnMut(OpId)) {
-        message.carries(each);
-    }
-
-    fn label(message: &Message) -> Label {
-        message.label()
-    }
-
-    fn timer_label(timer: Timer) -> u8 {
-        match timer {
-            Timer::Report => 0,
-            Timer::Step => 1,
-            Timer::Retry => 2,
-            Timer::Linger => 3,
-            Timer::Deadline(_) => 4,
-            Timer::Controller(_) => 5,
-            Timer::Heartbeat => 6,
-            Timer::Member { label, .. } => label,
-        }
-    }
-
     fn view(&self, view: &mut ReplicaView) {
-        match self.only_member() {
-            Some(member) => member.view(view),
-            None => self.show(view),
-        }
-    }
-
-    fn inspect(&self, inspection: &mut Inspection) {
-        match self.only_member() {
-            Some(member) => self.inspect_single_group(member, inspection),
-            None => self.fill_inspection(inspection),
-        }
-    }
-
-    fn caption(message: &Message) -> Option<Caption> {
-        message.caption()
-    }
-
-    fn lane(&self, key: Key) -> Lane {
-        self.only_member().map(|member| member.lane(key)).unwrap_or_default()
-    }
-
-    fn leaderless(nodes: &[Option<&Self>], carries: &dyn Fn(NodeId, NodeId) -> bool) -> Option<Leaderless> {
-        single_group::leaderless(nodes, carries)
-    }
-
-    fn survey(nodes: &[Option<Self>], surroundings: &Surroundings<'_>) -> Option<RecordedSurvey> {
-        if nodes.iter().flatten().any(Self::is_single_group) {
-            return None;
-        }
-        survey::survey(nodes, surroundings)
+        self.show(view);
     }
 
     fn keeps_key(&self, key: Key) -> bool {
         self.disk.records.map.owner(key).is_some_and(|shard| shard.members.contains(&self.me))
     }
 
-    fn keeps(&self, written: &Written) -> bool {
+    fn keeps(&self, written: &Written, place: Place) -> bool {
         let holds = |id: &ShardId| {
             let copy = self.disk.records.copies.get(id);
             copy.is_some_and(|copy| self.disk.records.map.is_stored_in(written.key, &copy.shard))
         };
-        self.disk.members.iter().any(|(id, member)| holds(id) && member.keeps(written))
-    }
-
-    fn remembers(&self, written: &Written) -> bool {
-        self.running.contains_key(&written.op)
-            || !self.held.is_empty()
-            || self.disk.members.values().any(|member| member.remembers(written))
-    }
-
-    /// The flaw then affects all of the node's timers, including those of the sharding layer.
-    fn has_wall_clock_timers(&self) -> bool {
-        self.disk.members.values().any(|member| member.has_wall_clock_timers())
+        match place {
+            Place::Disk => {
+                self.disk.members.iter().any(|(id, member)| holds(id) && member.keeps(written, place))
+            }
+            Place::Memory => {
+                self.running.contains_key(&written.op)
+                    || !self.held.is_empty()
+                    || self.disk.members.values().any(|member| member.keeps(written, place))
+            }
+        }
     }
 
     fn footprint(&self) -> usize {

@@ -1,9 +1,7 @@
 //! Responds to a client's health check for the shard of its key.
 
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{HealthCheck, Readiness};
-
 use super::Sharded;
+use crate::prelude::*;
 
 impl Sharded {
     pub(super) fn shard_readiness(&self, check: &HealthCheck) -> Readiness {
@@ -15,7 +13,7 @@ impl Sharded {
         };
         if !shard.members.contains(&self.me) {
             let replica = self.preferred_replica(shard);
-            let redirects = self.layout.redirects() && check.forwarded_by.is_none();
+            let redirects = self.redirects() && check.forwarded_by.is_none();
             return if redirects { Readiness::Redirects(replica) } else { Readiness::Forwards(replica) };
         }
         let Some(member) = self.disk.members.get(&shard.id).filter(|_| self.serves(shard.id)) else {

@@ -1,19 +1,16 @@
 //! Copies a new shard's keys from the old shards while those keep serving. A new member copies one shard at a time, in small
 //! batches with pauses between them. Its progress is on disk, so a crash only loses the batch that was in flight.
 
-use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Context;
 use netsplit_sim::sharding::{Move, ShardId, ShardMap};
-use netsplit_sim::time::Span;
 
 use super::disk::{Arrival, State};
 use super::member::Parcel;
 use super::message::Message;
 use super::{RETRY, Sent, Sharded, Timer};
 use crate::portable::Part;
+use crate::prelude::*;
 
 /// The parts that a new shard takes from an old one: the state that belongs to no key, and the keys that the old shard owns.
 pub(super) fn parts(map: &ShardMap, moved: &Move, from: ShardId) -> impl Iterator<Item = Part> {
@@ -23,6 +20,11 @@ pub(super) fn parts(map: &ShardMap, moved: &Move, from: ShardId) -> impl Iterato
 
 #[watched]
 impl Sharded {
+    /// The most keys in one message of a transfer.
+    pub(super) fn chunk(&self) -> usize {
+        self.layout.settings.chunk.max(1) as usize
+    }
+
     /// Schedules the next step of a move.
     pub(super) fn step_after(&mut self, after: Span, context: &mut Context<'_, Self>) {
         if let Some(step) = self.step.take() {
@@ -109,7 +111,7 @@ impl Sharded {
         let Some(member) = self.disk.members.get(&from) else { return };
         let rest = parts(&map, moved, from).filter(|part| after.is_none_or(|after| *part > after));
         let mut held = rest.filter_map(|part| Some((part, member.pack(part)?)));
-        let parcels: Vec<(Part, Parcel)> = held.by_ref().take(self.layout.chunk()).collect();
+        let parcels: Vec<(Part, Parcel)> = held.by_ref().take(self.chunk()).collect();
         let last = held.next().is_none();
         drop(held);
         self.sent(&parcels);
@@ -147,7 +149,7 @@ impl Sharded {
             self.report(context);
         }
         self.came = true;
-        self.step_after(self.layout.pause(), context);
+        self.step_after(self.layout.settings.pause, context);
     }
 
     pub(super) fn received(&mut self, parcels: &[(Part, Parcel)]) {

@@ -3,15 +3,13 @@
 use std::rc::Rc;
 
 use netsplit_sim::collections::ordered::OrderedMap;
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Context;
+use netsplit_sim::protocol::Configuration;
+use netsplit_sim::regions::Regions;
 use netsplit_sim::sharding::{ShardId, ShardMap};
-use netsplit_sim::time::Span;
-use netsplit_watch_macro::watched;
 
 use super::disk::{Arrival, Copy, State};
 use super::{Sharded, shard_map};
-use crate::parts::regions;
+use crate::prelude::*;
 
 #[watched]
 impl Sharded {
@@ -30,21 +28,22 @@ impl Sharded {
         for id in ids {
             let Some(place) = self.place(id) else { continue };
             let members = &self.disk.records.copies[&id].shard.members;
-            let (fitted, members) = (self.fitted(&self.inner, members), members.len() as u16);
+            let (fitted, members) = (self.fitted(members), members.len() as u16);
             self.disk.members.insert(id, (self.family.make)(place, members, &fitted, None));
             self.give_membership(id);
         }
     }
 
-    /// The parameters for a shard's members, adjusted to the shard's size and followed by each member's region.
-    pub(super) fn fitted(&self, parameters: &[u64], members: &[NodeId]) -> Vec<u64> {
+    /// The settings for a shard's members, adjusted to the shard's size and with each member's region.
+    pub(super) fn fitted(&self, members: &[NodeId]) -> Configuration {
         if self.is_single_group() {
-            return parameters.to_vec();
+            return self.inner.clone();
         }
         let regions: Vec<u16> = members.iter().map(|node| self.layout.region(*node)).collect();
-        let mut fitted = self.family.fitted(parameters, members.len() as u16);
-        fitted.extend(regions::words(&regions, &[]));
-        fitted
+        Configuration {
+            regions: Regions::new(&regions, &[]),
+            ..self.family.fitted(&self.inner, members.len() as u16)
+        }
     }
 
     /// Records the current parameters.
@@ -59,7 +58,7 @@ impl Sharded {
     pub(super) fn reboot_member(&mut self, id: ShardId) {
         let (Some(place), Some(copy)) = (self.place(id), self.disk.records.copies.get(&id)) else { return };
         let members = copy.shard.members.len() as u16;
-        let fitted = self.fitted(&self.inner, &copy.shard.members);
+        let fitted = self.fitted(&copy.shard.members);
         if let Some(member) = self.disk.members.get_mut(&id) {
             member.reboot(place, members, &fitted);
         }

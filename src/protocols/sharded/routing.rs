@@ -1,19 +1,15 @@
 //! Routes each request to a replica of its shard, using this node's copy of the shard map, which may be stale.
 
-use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
 use netsplit_sim::collections::ordered::OrderedMap;
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::protocol::{
-    Answer, Context, HealthCheck, Level, Load, Readiness, Request, SessionToken, Token,
-};
+use netsplit_sim::layout::Routing;
+use netsplit_sim::protocol::{Load, SessionToken, Token};
 use netsplit_sim::sharding::{Shard, ShardId};
 
 use super::message::{Job, Message, asking_node};
-use super::{Flaw, HELD, RUNNING, Sharded, note, sessions};
-use crate::texts;
+use super::{Flaw, HELD, Note, RUNNING, Refusal, Sharded, sessions};
+use crate::prelude::*;
 
 #[watched]
 impl Sharded {
@@ -38,7 +34,7 @@ impl Sharded {
     fn dispatch_one(&mut self, job: Job, from_client: bool, context: &mut Context<'_, Self>) {
         let map = Rc::clone(&self.disk.records.map);
         let Some(shard) = job.key().and_then(|key| map.owner(key)) else {
-            self.give_up(job, texts::NO_SUCH_KEY, context);
+            self.give_up(job, Refusal::NoSuchKey.reason(), context);
             return;
         };
         if shard.members.contains(&self.me) {
@@ -52,13 +48,16 @@ impl Sharded {
         let to = self.target(shard);
         self.traffic.passed_on += 1;
         match job {
-            Job::One { request, .. }
-                if from_client && (self.layout.redirects() || context.client_caches_map()) =>
-            {
+            Job::One { request, .. } if from_client && (self.redirects() || context.client_caches_map()) => {
                 context.reply(request, Answer::Moved(to));
             }
             job => self.send(to, Message::Forward { job, version: map.version }, context),
         }
+    }
+
+    /// Whether a node without the key redirects the client, rather than forwarding the request.
+    pub(super) fn redirects(&self) -> bool {
+        self.layout.settings.routing == Routing::Redirect
     }
 
     /// The first replica that responds, preferably at this node's site.
@@ -147,7 +146,7 @@ impl Sharded {
             Some((_, true)) => self.hold(job, false, context),
             _ => {
                 self.traffic.stale += 1;
-                context.note(note::STALE);
+                context.note(Note::StaleMap);
                 self.send(from, Message::Bounce { job, map }, context);
             }
         }
@@ -210,10 +209,10 @@ impl Sharded {
 
     fn hold(&mut self, job: Job, from_client: bool, context: &mut Context<'_, Self>) {
         if self.held.len() >= HELD {
-            self.give_up(job, texts::TOO_MANY_WAIT, context);
+            self.give_up(job, Reason::ShardQueueFull, context);
             return;
         }
-        context.note(note::HELD);
+        context.note(Note::Held);
         self.held.push((job, from_client));
     }
 
@@ -244,14 +243,14 @@ impl Sharded {
                     Job::Parts(parts, _) => parts,
                 };
                 for request in requests {
-                    let unknown = Answer::Unknown(texts::SHARD_REPLACED);
+                    let unknown = Answer::Unknown(Refusal::ShardReplaced.reason());
                     self.answer(request, unknown, None, &[], context);
                 }
             }
         }
     }
 
-    fn give_up(&mut self, job: Job, why: &'static str, context: &mut Context<'_, Self>) {
+    fn give_up(&mut self, job: Job, why: Reason, context: &mut Context<'_, Self>) {
         let requests = match job {
             Job::One { request, .. } => vec![request],
             Job::Parts(parts, _) => parts,

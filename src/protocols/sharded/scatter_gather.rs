@@ -2,17 +2,16 @@
 //! deadline. The more shards a query needs, the likelier it is that one of them is slow
 //! (Dean and Barroso, *The Tail at Scale*, 2013).
 
-use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
 use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::history::QueryId;
-use netsplit_sim::ids::OpId;
-use netsplit_sim::protocol::{Answer, Ask, Context, Protocol, Request, SessionToken};
+use netsplit_sim::protocol::{Ask, SessionToken};
 use netsplit_sim::sharding::ShardId;
 
 use super::message::{Job, Message, asker};
-use super::{Sharded, Timer, note};
+use super::{Note, Sharded, Timer};
+use crate::prelude::*;
 
 /// A query that waits for its parts.
 #[derive(Clone, Debug)]
@@ -40,7 +39,7 @@ impl Sharded {
             query,
             Query { ask, answers: OrderedMap::new(), shards, session: SessionToken::default() },
         );
-        context.set_timer(self.layout.deadline(), Timer::Deadline(query));
+        context.set_timer(self.layout.settings.deadline, Timer::Deadline(query));
         // This node's own parts wait in its queue, so that the other shards don't wait for them.
         let queues_own = context.has_service_time();
         let session = SessionToken::from_token(context.token().as_ref());
@@ -78,7 +77,7 @@ impl Sharded {
 
     pub(super) fn deadline(&mut self, id: QueryId, context: &mut Context<'_, Self>) {
         if self.queries.contains_key(&id) {
-            context.note(note::PARTIAL);
+            context.note(Note::PartialAnswer);
             self.tell(id, context);
         }
     }

@@ -8,7 +8,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Key;
 use netsplit_sim::sharding::{Memberships, Move, Picture, Shard, ShardId, ShardLabel, ShardMap};
 
-use crate::partitioning::{Layout, Wanted};
+use crate::partitioning::{Layout, Partitioned, Wanted};
 
 /// Everything that the controller has decided.
 #[derive(Clone, Hash)]
@@ -149,9 +149,10 @@ mod tests {
     use netsplit_test_seeds::scaled;
 
     use super::*;
-    use crate::partitioning::{self, layout};
+    use crate::partitioning::{self, ShardSettings};
     use netsplit_sim::action::Reshape;
     use netsplit_sim::ids::NodeId;
+    use netsplit_sim::protocol::Settings as _;
 
     /// Every key has one owner that lists it, and every move takes keys from their owners.
     fn check(map: &ShardMap, layout: &Layout) {
@@ -187,9 +188,7 @@ mod tests {
             let nodes = 1 + below(&mut random, 5) as u16;
             let scheme = below(&mut random, partitioning::ALL.len() as u64) as u16;
             let own = (partitioning::ALL[usize::from(scheme)].about)().parameters;
-            let mut common: Vec<u64> =
-                layout::parameters().iter().map(|parameter| parameter.range.default_value(nodes)).collect();
-            common[0] = 1 + below(&mut random, u64::from(nodes));
+            let replicas = 1 + below(&mut random, u64::from(nodes)) as u16;
             let mut state = ControllerState {
                 layout: Layout {
                     keys: 1 + below(&mut random, 30) as u32,
@@ -197,8 +196,7 @@ mod tests {
                     regions: vec![0; 8],
                     rooms: Vec::new(),
                     scheme,
-                    protocol: 0,
-                    common,
+                    settings: ShardSettings { replicas, ..ShardSettings::defaults(nodes) },
                     own: own.iter().map(|parameter| parameter.range.default_value(nodes)).collect(),
                     blocks: Vec::new(),
                     pins: Vec::new(),
@@ -251,9 +249,6 @@ mod tests {
 
     #[test]
     fn a_shard_that_may_be_sealed_does_not_serve_on() {
-        let mut common: Vec<u64> =
-            layout::parameters().iter().map(|parameter| parameter.range.default_value(2)).collect();
-        common[0] = 1;
         let scheme = partitioning::ALL.iter().position(|scheme| (scheme.about)().id == "none");
         let mut state = ControllerState {
             layout: Layout {
@@ -262,8 +257,7 @@ mod tests {
                 regions: vec![0; 2],
                 rooms: Vec::new(),
                 scheme: scheme.expect("registered") as u16,
-                protocol: 0,
-                common,
+                settings: ShardSettings { replicas: 1, ..ShardSettings::defaults(2) },
                 own: Vec::new(),
                 blocks: Vec::new(),
                 pins: Vec::new(),

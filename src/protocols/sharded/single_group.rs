@@ -3,62 +3,42 @@
 //! Only the controller is added. The cluster's parameters, responses and views are the protocol's own, so everything outside this
 //! layer sees an ordinary unsharded cluster.
 
-use std::rc::Rc;
-
 use netsplit_sim::action::Reshape;
 use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::frame::{Inspection, Leaderless};
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Context;
+use netsplit_sim::frame::Leaderless;
+use netsplit_sim::protocol::Carries;
 use netsplit_sim::setup::Setup;
 use netsplit_sim::sharding::{ControllerRole, ShardId, ShardMap};
-use netsplit_watch_macro::watched;
 
 use super::Sharded;
 use super::member::Member;
 use super::message::Message;
 use super::shard_map::ControllerState;
-use crate::partitioning::{self, Layout, layout};
+use crate::partitioning::{self, Layout, ShardSettings};
+use crate::prelude::*;
 
 /// The first shard of any cluster has this id.
 pub(super) const SHARD: ShardId = ShardId(1);
-/// An encoded layout starts with its number of keys, which is never this.
-const NO_LAYOUT: u64 = 0;
 
-/// The input of [`crate::Entry::sharded`] for a single group that runs the protocol with this index and these parameters.
-pub fn single_group(protocol: u16, parameters: &[u64]) -> Vec<u64> {
-    [&[NO_LAYOUT, protocol.into()], parameters].concat()
-}
-
-/// The layout, if the words come from [`single_group`], and the cluster's parameters.
-pub(super) fn split<'a>(setup: &Setup, words: &'a [u64]) -> (Option<Rc<Layout>>, &'a [u64]) {
-    let [NO_LAYOUT, protocol, parameters @ ..] = words else { return (None, words) };
+/// The layout of a single group.
+pub(super) fn layout(setup: &Setup) -> Layout {
     let nodes = setup.nodes.len() as u16;
-    let value = |parameter: &netsplit_sim::protocol::Parameter| match parameter.id {
-        "replicas" => nodes.into(),
-        _ => parameter.range.default_value(nodes),
-    };
     let scheme = partitioning::ALL.iter().position(|scheme| (scheme.about)().id == "none");
-    let layout = Layout {
+    Layout {
         keys: setup.keys,
         nodes: (0..nodes).map(NodeId).collect(),
         regions: setup.nodes.iter().map(|node| node.region).collect(),
         rooms: Vec::new(),
         scheme: scheme.expect("it is registered") as u16,
-        protocol: *protocol as u16,
-        common: layout::parameters().iter().map(value).collect(),
+        settings: ShardSettings { replicas: nodes, ..ShardSettings::defaults(nodes) },
         own: Vec::new(),
         blocks: Vec::new(),
         pins: Vec::new(),
-    };
-    (Some(Rc::new(layout)), parameters)
+    }
 }
 
 /// The protocol's own diagnosis, unless that waits for a controller which has no majority.
-pub(super) fn leaderless(
-    nodes: &[Option<&Sharded>],
-    carries: &dyn Fn(NodeId, NodeId) -> bool,
-) -> Option<Leaderless> {
+pub(super) fn leaderless(nodes: &[Option<&Sharded>], carries: Carries<'_>) -> Option<Leaderless> {
     let working = || nodes.iter().flatten();
     let first = working().next()?.only_member()?;
     let group: Vec<Option<&dyn Member>> =

@@ -4,9 +4,7 @@
 use std::rc::Rc;
 
 use netsplit_sim::collections::node_set::Nodes;
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
-use netsplit_sim::level::Level;
+use netsplit_sim::ids::ClientId;
 use netsplit_sim::observe::service::{
     ClientReach, Reach, RecordedSurvey, ShardService, Surroundings, Survey,
 };
@@ -15,12 +13,16 @@ use netsplit_sim::sharding::Shard;
 use super::Sharded;
 use super::disk::State;
 use super::member::Member;
+use crate::prelude::*;
 
 /// A protocol may keep each key on only some members. The survey samples this many keys of each shard.
 const SAMPLED_KEYS: usize = 32;
 
-/// `nodes` has `None` for a crashed node. Returns `None` if nothing has changed since the last survey.
+/// `nodes` has `None` for a crashed node. Returns `None` if nothing has changed since the last survey, and in a single group.
 pub(super) fn survey(nodes: &[Option<Sharded>], around: &Surroundings<'_>) -> Option<RecordedSurvey> {
+    if nodes.iter().flatten().any(Sharded::is_single_group) {
+        return None;
+    }
     let reach = match around.changed {
         // Nodes that are starting for the first time are surveyed together afterwards.
         Some(_) => Rc::clone(&around.last?.reach),

@@ -3,13 +3,15 @@
 use std::rc::Rc;
 
 use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::frame::{Column, Inspection, ReplicaView, Shape, TableView};
+use netsplit_sim::frame::{Column, Shape, TableView};
 use netsplit_sim::history::QueryId;
-use netsplit_sim::ids::{Endpoint, NodeId, OpId};
+use netsplit_sim::ids::Endpoint;
+use netsplit_sim::observe::caption::Lane;
 use netsplit_sim::sharding::{ControllerRole, ShardMap, ShardState, ShardView, ShardingView};
 
 use super::Sharded;
 use super::disk::{Copy, State};
+use crate::prelude::*;
 
 /// The size in bytes of a key with its value and version, as the protocols charge them on the wire.
 const BYTES_OF_KEY: u64 = 24;
@@ -21,6 +23,26 @@ impl Sharded {
     }
 
     pub(super) fn show(&self, view: &mut ReplicaView) {
+        match self.only_member() {
+            Some(member) => member.view(view),
+            None => self.show_shards(view),
+        }
+        // A replica's unfinished change is a change of its members, and here only the controller makes those.
+        view.unfinished = None;
+    }
+
+    pub(super) fn inspect(&self, inspection: &mut Inspection) {
+        match self.only_member() {
+            Some(member) => self.inspect_single_group(member, inspection),
+            None => self.inspect_shards(inspection),
+        }
+    }
+
+    pub(super) fn lane(&self, key: Key) -> Lane {
+        self.only_member().map(|member| member.lane(key)).unwrap_or_default()
+    }
+
+    fn show_shards(&self, view: &mut ReplicaView) {
         let map = &self.disk.records.map;
         let controller = self.controller_role();
         view.role = match (controller, map.nodes.contains(&self.me)) {
@@ -35,6 +57,8 @@ impl Sharded {
             let owned = |key| map.owner(key).is_some_and(|shard| shard.id == id);
             if let Some(member) = self.disk.members.get(&id) {
                 member.view(&mut inner);
+                // The flaw then affects all of the node's timers, including those of the sharding layer.
+                view.has_wall_clock_timers |= inner.has_wall_clock_timers;
                 let keys = map.stored_keys(&copy.shard);
                 view.foreign_keys.extend(keys.filter(|&key| !member.keeps_key(key) && owned(key)));
             }
@@ -63,7 +87,7 @@ impl Sharded {
         });
     }
 
-    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
+    fn inspect_shards(&self, inspection: &mut Inspection) {
         let map = &self.disk.records.map;
         inspection.fields.push(("shard map version", map.version.to_string()));
         inspection.fields.push(("requests waiting for a shard", self.held.len().to_string()));

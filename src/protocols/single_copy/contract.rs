@@ -1,35 +1,40 @@
 //! The guarantees of a single node.
 
-use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
+use super::Settings;
+use crate::prelude::*;
 
-pub fn contract(_parameters: &[u64], nodes: u16) -> Contract {
-    let mut promises =
-        vec![Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads, Promise::NoLostWrites];
-    if nodes == 1 {
-        // With more nodes there are no replicas to converge, because the other nodes store nothing.
-        promises.push(Promise::Converges);
+impl Guarantees for Settings {
+    fn contract(&self, nodes: u16) -> Contract {
+        let mut promises = vec![
+            Promise::Linearizable,
+            Promise::ReadYourWrites,
+            Promise::MonotonicReads,
+            Promise::NoLostWrites,
+        ];
+        if nodes == 1 {
+            // With more nodes there are no replicas to converge, because the other nodes store nothing.
+            promises.push(Promise::Converges);
+        }
+        Contract {
+            consistency: Consistency::Linearizable,
+            durability: "An acknowledged write is on only one disk. If that disk is lost, so is the write.",
+            reads: Needs::Primary(0),
+            writes: Needs::Primary(0),
+            promises,
+            tolerances: Fault::ALL.map(tolerance).to_vec(),
+            overwrites: false,
+            by_hand: Vec::new(),
+        }
     }
-    Contract {
-        consistency: Consistency::Linearizable,
-        durability: "An acknowledged write is on only one disk. If that disk is lost, so is the write.",
-        reads: Needs::Primary(0),
-        writes: Needs::Primary(0),
-        promises,
-        tolerances: Fault::ALL.map(tolerance).to_vec(),
-        overwrites: false,
-        by_hand: Vec::new(),
+
+    fn why_not_guaranteed(&self, _nodes: u16, promise: Promise) -> Option<&'static str> {
+        (promise == Promise::Converges)
+            .then_some("Only one node stores each key, so there are no replicas to converge.")
     }
-}
 
-/// See [`crate::profile::Profile::why_not_guaranteed`].
-pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
-    (promise == Promise::Converges)
-        .then_some("Only one node stores each key, so there are no replicas to converge.")
-}
-
-pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
-    vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add, CallKind::Delete]
+    fn calls(&self) -> Vec<CallKind> {
+        vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add, CallKind::Delete]
+    }
 }
 
 pub(crate) fn tolerance(fault: Fault) -> Tolerance {

@@ -1,17 +1,17 @@
 //! How a shard's data moves from one single node to another. See [`crate::portable`] for sealing.
 
 use netsplit_sim::durable::Durable;
-use netsplit_sim::ids::NodeId;
 
-use super::{Disk, SERVER, SingleCopy};
+use super::{Disk, SERVER, Settings, SingleCopy};
 use crate::parts::pieces::Piece;
 use crate::portable::{Parcels, Part, Portable};
+use crate::prelude::*;
 
 impl Portable for SingleCopy {
     type Parcel = Piece;
 
     /// All members are sealed, because a smaller set might leave out the one that stores the data.
-    fn sealed_by(_parameters: &[u64], members: u16) -> u16 {
+    fn sealed_by(_settings: &Settings, members: u16) -> u16 {
         members
     }
 
@@ -32,7 +32,7 @@ impl Portable for SingleCopy {
     fn unpack(
         _me: NodeId,
         _members: u16,
-        _parameters: &[u64],
+        _settings: &Settings,
         _generation: u32,
         parcels: &Parcels<Self>,
     ) -> Disk {
@@ -45,6 +45,10 @@ impl Portable for SingleCopy {
 
     fn bytes(parcel: &Piece) -> u32 {
         parcel.bytes()
+    }
+
+    fn forwards(&self, _call: Call, _level: Level) -> bool {
+        self.me != SERVER
     }
 
     fn leads(&self) -> bool {

@@ -23,7 +23,6 @@ pub(crate) static PROFILE: Profile = Profile {
         source: "there are no replicas to update",
     }],
     coordinator: Coordinator::OnlyReplica,
-    why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
     ..Profile::DEFAULT
 };

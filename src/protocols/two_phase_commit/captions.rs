@@ -1,9 +1,9 @@
 //! The words on the arrows and lanes of a space-time diagram.
 
-use netsplit_sim::observe::caption::{Caption, Topic};
+use netsplit_sim::observe::caption::{Caption, Lane, Topic};
 
-use super::TwoPhaseCommit;
-use super::message::Message;
+use super::{Message, TwoPhaseCommit};
+use crate::prelude::*;
 
 /// How a transaction ended, from one node's point of view.
 #[derive(Clone, Copy, Debug)]
@@ -28,8 +28,12 @@ pub(super) fn caption(message: &Message) -> Option<Caption> {
     })
 }
 
+pub(super) fn lane(node: &TwoPhaseCommit, _key: Key) -> Lane {
+    Lane { caption: state(node), ..Lane::default() }
+}
+
 /// A node's state in an open transaction, or else in the last one that ended.
-pub(super) fn lane(node: &TwoPhaseCommit) -> Option<Caption> {
+fn state(node: &TwoPhaseCommit) -> Option<Caption> {
     if !node.voting.is_empty() {
         return Some(Caption::new(Topic::Plain, "waiting for votes", "waiting"));
     }

@@ -1,40 +1,39 @@
 //! The guarantees of two-phase commit.
 
-use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
-
-use super::about::Settings;
+use super::{Asked, Settings};
 use crate::describe::tolerance;
+use crate::prelude::*;
 
-pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
-    let asks_everyone = Settings::new(parameters).asks_all;
-    Contract {
-        consistency: Consistency::Linearizable,
-        durability: "An acknowledged write is only on the disk of the node that owns the key. If that disk is lost, so is the write.",
-        // Every node is needed, because each stores keys that no other node has.
-        reads: Needs::Any(nodes),
-        writes: Needs::Any(nodes),
-        promises: vec![
-            Promise::Linearizable,
-            Promise::ReadYourWrites,
-            Promise::MonotonicReads,
-            Promise::NoLostWrites,
-            Promise::ReadAtomic,
-        ],
-        tolerances: Fault::ALL.map(|fault| fault_tolerance(fault, asks_everyone)).to_vec(),
-        overwrites: false,
-        by_hand: Vec::new(),
+impl Guarantees for Settings {
+    fn contract(&self, nodes: u16) -> Contract {
+        let asks_everyone = self.asked == Asked::Everyone;
+        Contract {
+            consistency: Consistency::Linearizable,
+            durability: "An acknowledged write is only on the disk of the node that owns the key. If that disk is lost, so is the write.",
+            // Every node is needed, because each stores keys that no other node has.
+            reads: Needs::Any(nodes),
+            writes: Needs::Any(nodes),
+            promises: vec![
+                Promise::Linearizable,
+                Promise::ReadYourWrites,
+                Promise::MonotonicReads,
+                Promise::NoLostWrites,
+                Promise::ReadAtomic,
+            ],
+            tolerances: Fault::ALL.map(|fault| fault_tolerance(fault, asks_everyone)).to_vec(),
+            overwrites: false,
+            by_hand: Vec::new(),
+        }
     }
-}
 
-/// See [`crate::profile::Profile::why_not_guaranteed`].
-pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
-    (promise == Promise::Converges)
-        .then_some("Each key is on only one node, so there are no replicas to converge.")
-}
+    fn why_not_guaranteed(&self, _nodes: u16, promise: Promise) -> Option<&'static str> {
+        (promise == Promise::Converges)
+            .then_some("Each key is on only one node, so there are no replicas to converge.")
+    }
 
-pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
-    vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add, CallKind::Delete]
+    fn calls(&self) -> Vec<CallKind> {
+        vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add, CallKind::Delete]
+    }
 }
 
 fn fault_tolerance(fault: Fault, asks_everyone: bool) -> Tolerance {
@@ -93,9 +92,9 @@ mod tests {
     #[test]
     fn the_contract_mentions_other_participants_only_with_cooperative_termination() {
         let mentions = |asked| {
-            let tolerances = contract(&[1, 1, asked], 3).tolerances;
+            let tolerances = Settings { asked, ..Settings::defaults(3) }.contract(3).tolerances;
             tolerances.iter().filter(|one| one.then.contains("knows the decision")).count()
         };
-        assert_eq!([0, 1].map(mentions), [2, 0]);
+        assert_eq!([Asked::Everyone, Asked::Coordinator].map(mentions), [2, 0]);
     }
 }

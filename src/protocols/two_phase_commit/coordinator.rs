@@ -3,15 +3,14 @@
 
 use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::history::QueryId;
-use netsplit_sim::ids::{NodeId, OpId, Version};
-use netsplit_sim::protocol::{Answer, Ask, Context};
+use netsplit_sim::protocol::Ask;
 use netsplit_sim::time::Time;
-use netsplit_watch_macro::watched;
 
 use super::disk::Decided;
 use super::message::{Message, Vote};
-use super::{Flaw, Outcome, Timer, TwoPhaseCommit, note};
+use super::{Flaw, Note, Outcome, Timer, TwoPhaseCommit};
 use crate::parts::request_memory::Remembered;
+use crate::prelude::*;
 
 /// A transaction whose votes are being collected. A crash forgets it, which aborts it.
 #[derive(Clone, Debug)]
@@ -32,7 +31,7 @@ impl TwoPhaseCommit {
         }
         self.disk.begun.begin(first.op, Version { counter: 0, node: self.me });
         context.sync();
-        context.set_timer(self.settings.vote_timeout, Timer::Votes(transaction));
+        context.set_timer(self.settings.patience, Timer::Votes(transaction));
         let (mut participants, since) = (self.participants(&ask), context.clock());
         let (yes, answers) = (OrderedSet::new(), OrderedMap::new());
         self.voting.insert(transaction, Voting { ask: ask.clone(), yes, answers, since });
@@ -84,11 +83,11 @@ impl TwoPhaseCommit {
         self.send_commit(transaction, context);
     }
 
-    pub(super) fn abort(&mut self, transaction: QueryId, why: &'static str, context: &mut Context<'_, Self>) {
+    pub(super) fn abort(&mut self, transaction: QueryId, why: Reason, context: &mut Context<'_, Self>) {
         let Some(Voting { ask, .. }) = self.voting.remove(&transaction) else { return };
         self.last_outcome = Some(Outcome::Decided { commits: false });
-        context.note(note::ABORTED);
-        context.explain(why);
+        context.note(Note::Aborted);
+        context.explain(why.text());
         let participants = self.participants(&ask);
         let refused = ask.parts.iter().map(|part| (part.op, Answer::Refused(why))).collect();
         context.tell(ask.told(refused, participants.len() as u32));
@@ -100,7 +99,7 @@ impl TwoPhaseCommit {
     /// Sends the commit to every participant that hasn't acknowledged it, and sets a timer to repeat that.
     pub(super) fn send_commit(&mut self, transaction: QueryId, context: &mut Context<'_, Self>) {
         let Some(decided) = self.disk.decided.get(&transaction) else { return };
-        context.set_timer(self.settings.resend, Timer::Acknowledgements(transaction));
+        context.set_timer(self.settings.again, Timer::Acknowledgement(transaction));
         for &participant in decided.unacknowledged.clone().iter() {
             self.send(participant, Message::Verdict { transaction, commits: true }, context);
         }

@@ -1,16 +1,14 @@
 //! The state that survives a crash: the data, and the logs of the coordinator and the participant.
 
 use netsplit_sim::collections::ordered::OrderedSet;
-use netsplit_sim::durable::Kept;
-use netsplit_sim::durable_parts;
 use netsplit_sim::history::{Many, QueryId};
-use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::protocol::{Answer, Ask, Request};
+use netsplit_sim::protocol::Ask;
 use netsplit_sim::time::Time;
 
 use crate::parts::durable_map::DurableMap;
 use crate::parts::request_memory::RequestMemory;
 use crate::parts::state_machine::StateMachine;
+use crate::prelude::*;
 
 #[derive(Clone, Default)]
 pub struct Disk {

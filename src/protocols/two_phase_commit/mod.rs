@@ -1,7 +1,7 @@
 //! Two-phase commit (Gray, *Notes on Data Base Operating Systems*, 1978, section 5.8). Each node stores
 //! different keys, and a transaction that writes to several nodes commits on all of them or on none.
 //!
-//! The algorithm is in `two_phase_commit/coordinator.rs` and `participant.rs`, with its log in `disk.rs`.
+//! The algorithm is in `coordinator.rs` and `participant.rs`, with its log in `disk.rs`.
 //! This file dispatches messages to the two roles, and executes single-key operations.
 //!
 //! The node that gets the client's request is the **coordinator**. It sends `Prepare` to the
@@ -40,27 +40,23 @@ mod flaws;
 mod message;
 mod participant;
 pub(crate) mod profile;
+mod settings;
 mod view;
 
 use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
-use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
-use netsplit_sim::history::{Call, QueryId};
-use netsplit_sim::ids::{Key, NodeId, Value, Version};
-use netsplit_sim::observe::caption::{Caption, Lane};
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Ask, Context, HealthCheck, Label, Protocol, Readiness, Request};
+use netsplit_sim::history::QueryId;
+use netsplit_sim::protocol::Ask;
 use netsplit_sim::time::Time;
-use netsplit_watch_macro::watched;
 
-use crate::texts;
-use about::{Settings, note};
+use crate::prelude::*;
 use captions::Outcome;
 use coordinator::Voting;
 
-pub use contract::{calls, contract};
+pub use about::{Note, Refusal, Timer};
 pub use disk::Disk;
 pub use flaws::Flaw;
-pub use message::Message;
+pub use message::{Kind, Message};
+pub use settings::{Asked, Settings};
 
 /// The most requests that can wait for locked keys on one node.
 const MAX_WAITING: usize = 4_096;
@@ -77,16 +73,6 @@ pub struct TwoPhaseCommit {
     waiting: Vec<(Time, Request)>,
     /// This is only for display. A crash loses it.
     last_outcome: Option<Outcome>,
-}
-
-#[derive(Clone, Copy, Debug)]
-pub enum Timer {
-    /// Not every participant has voted in time.
-    Votes(QueryId),
-    /// The decision hasn't arrived in time.
-    Verdict(QueryId),
-    /// Not every participant has acknowledged the commit.
-    Acknowledgements(QueryId),
 }
 
 #[watched]
@@ -127,10 +113,10 @@ impl TwoPhaseCommit {
     fn execute(&mut self, request: Request, context: &mut Context<'_, Self>) {
         if self.settings.flaw != Flaw::IgnoresHeldKeys && self.lock_holder(request.call).is_some() {
             if self.waiting.len() < MAX_WAITING {
-                context.note(note::WAITS);
+                context.note(Note::WaitsForLock);
                 self.waiting.push((context.clock(), request));
             } else {
-                context.reply(request, Answer::Refused(texts::TOO_MANY_WAIT));
+                context.reply(request, Answer::Refused(Reason::ShardQueueFull));
             }
             return;
         }
@@ -158,19 +144,23 @@ impl TwoPhaseCommit {
 
 #[watched]
 impl Protocol for TwoPhaseCommit {
+    type Settings = Settings;
     type Message = Message;
     type Timer = Timer;
-    type Stable = Disk;
+    type Note = Note;
+    type Command = Never;
+    type Disk = Disk;
 
-    fn about() -> About {
-        about::about()
-    }
+    const NAME: Name = about::NAME;
+    const ABILITIES: Abilities<Self> = Abilities { transactions: true, ..Abilities::NONE };
+    const DRAWING: Drawing<Self> =
+        Drawing { inspect: Self::inspect, lane: captions::lane, leaderless: view::in_doubt, ..Drawing::NONE };
 
-    fn boot(me: NodeId, nodes: u16, parameters: &[u64], disk: Disk) -> Self {
+    fn boot(me: NodeId, nodes: u16, settings: &Settings, disk: Disk) -> Self {
         Self {
             me,
             nodes,
-            settings: Settings::new(parameters),
+            settings: *settings,
             disk,
             voting: OrderedMap::new(),
             waiting: Vec::new(),
@@ -178,7 +168,7 @@ impl Protocol for TwoPhaseCommit {
         }
     }
 
-    fn stable(&mut self) -> &mut Disk {
+    fn disk(&mut self) -> &mut Disk {
         &mut self.disk
     }
 
@@ -187,7 +177,7 @@ impl Protocol for TwoPhaseCommit {
         let decided: Vec<QueryId> = self.disk.decided.as_map().keys().copied().collect();
         let prepared: Vec<QueryId> = self.disk.prepared.as_map().keys().copied().collect();
         if decided.len() + prepared.len() > 0 {
-            context.note(note::RECOVERED);
+            context.note(Note::Recovered);
         }
         decided.into_iter().for_each(|transaction| self.send_commit(transaction, context));
         prepared.into_iter().for_each(|transaction| self.inquire(transaction, context));
@@ -207,18 +197,16 @@ impl Protocol for TwoPhaseCommit {
 
     fn on_timer(&mut self, timer: Timer, context: &mut Context<'_, Self>) {
         match timer {
-            Timer::Votes(transaction) => self.abort(transaction, texts::VOTES_MISSING, context),
+            Timer::Votes(transaction) => self.abort(transaction, Reason::VotesMissing, context),
             Timer::Verdict(transaction) => self.inquire(transaction, context),
-            Timer::Acknowledgements(transaction) => self.send_commit(transaction, context),
+            Timer::Acknowledgement(transaction) => self.send_commit(transaction, context),
         }
     }
 
-    fn on_configure(&mut self, parameters: &[u64], _context: &mut Context<'_, Self>) {
-        self.settings = Settings::new(parameters);
-    }
-
-    fn is_forwarded_request(message: &Message) -> bool {
-        matches!(message, Message::Forward(..))
+    fn on_order(&mut self, order: Order<'_, Self>, _context: &mut Context<'_, Self>) {
+        if let Order::Configure(settings) = order {
+            self.settings = *settings;
+        }
     }
 
     fn readiness(&self, check: &HealthCheck) -> Readiness {
@@ -226,36 +214,8 @@ impl Protocol for TwoPhaseCommit {
         if owner == self.me { Readiness::Serves } else { Readiness::Forwards(owner) }
     }
 
-    fn forge(message: &mut Message, value: Value) {
-        message.forge(value);
-    }
-
-    fn label(message: &Message) -> Label {
-        message.label()
-    }
-
-    fn caption(message: &Message) -> Option<Caption> {
-        captions::caption(message)
-    }
-
-    fn lane(&self, _key: Key) -> Lane {
-        Lane { caption: captions::lane(self), ..Lane::default() }
-    }
-
-    fn timer_label(timer: Timer) -> u8 {
-        match timer {
-            Timer::Votes(_) => 0,
-            Timer::Verdict(_) => 1,
-            Timer::Acknowledgements(_) => 2,
-        }
-    }
-
     fn view(&self, view: &mut ReplicaView) {
         self.show(view);
-    }
-
-    fn inspect(&self, inspection: &mut Inspection) {
-        self.fill_inspection(inspection);
     }
 
     fn keeps_key(&self, key: Key) -> bool {
@@ -263,17 +223,15 @@ impl Protocol for TwoPhaseCommit {
     }
 
     /// A prepared write counts as kept, because only a decision to abort can discard it.
-    fn keeps(&self, written: &Written) -> bool {
+    fn keeps(&self, written: &Written, place: Place) -> bool {
         let promised = || self.disk.prepared.as_map().values().flat_map(|prepared| &prepared.parts);
-        self.disk.machine.past().contains(written.op) || promised().any(|(part, _)| part.op == written.op)
+        place == Place::Disk
+            && (self.disk.machine.past().contains(written.op)
+                || promised().any(|(part, _)| part.op == written.op))
     }
 
     fn footprint(&self) -> usize {
         let transactions = self.voting.len() + self.disk.prepared.as_map().len();
         size_of::<Self>() + self.disk.machine.footprint() + self.disk.begun.footprint() + transactions * 200
-    }
-
-    fn leaderless(nodes: &[Option<&Self>], carries: &dyn Fn(NodeId, NodeId) -> bool) -> Option<Leaderless> {
-        view::in_doubt(nodes, carries)
     }
 }

@@ -1,16 +1,14 @@
 //! The participant: it votes, keeps its keys locked, and applies the decision.
 
 use netsplit_sim::collections::ordered::OrderedSet;
-use netsplit_sim::history::{Call, QueryId};
-use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::protocol::{Answer, Ask, Context, Request};
-use netsplit_watch_macro::watched;
+use netsplit_sim::history::QueryId;
+use netsplit_sim::protocol::Ask;
 
 use super::disk::Prepared;
 use super::message::Message;
-use super::{Flaw, Outcome, Timer, TwoPhaseCommit, note};
+use super::{Asked, Flaw, Note, Outcome, Refusal, Timer, TwoPhaseCommit};
 use crate::parts::request_memory::Remembered;
-use crate::texts;
+use crate::prelude::*;
 
 #[watched]
 impl TwoPhaseCommit {
@@ -47,21 +45,21 @@ impl TwoPhaseCommit {
         if self.settings.flaw != Flaw::VotesBeforeSync {
             context.sync();
         }
-        context.set_timer(self.settings.resend, Timer::Verdict(transaction));
+        context.set_timer(self.settings.again, Timer::Verdict(transaction));
         answers
     }
 
     /// The reason why this node must vote no, if there is one.
-    fn reason_to_vote_no(&self, ask: &Ask) -> Option<&'static str> {
+    fn reason_to_vote_no(&self, ask: &Ask) -> Option<Reason> {
         let own = self.local_parts(ask);
         if own.iter().any(|part| self.lock_holder(part.call).is_some()) {
-            return Some(texts::KEY_IS_LOCKED);
+            return Some(Refusal::KeyIsLocked.reason());
         }
         let is_finished = |part: &Request| {
             matches!(self.disk.begun.of(part.op), Remembered::Refused | Remembered::Forgotten)
                 || self.disk.machine.answer(part.op).is_some()
         };
-        own.first().is_some_and(is_finished).then_some(texts::GIVEN_UP)
+        own.first().is_some_and(is_finished).then_some(Refusal::AlreadyAborted.reason())
     }
 
     /// The prepared transaction whose lock conflicts with a call. Two reads of the same key don't conflict.
@@ -120,7 +118,7 @@ impl TwoPhaseCommit {
 
     /// The nodes to ask for the decision. If this node is the coordinator, it asks only itself.
     pub(super) fn nodes_to_ask(&self, prepared: &Prepared) -> OrderedSet<NodeId> {
-        let all = self.settings.asks_all && prepared.coordinator != self.me;
+        let all = self.settings.asked == Asked::Everyone && prepared.coordinator != self.me;
         let mut asked = if all { self.participants(&prepared.ask) } else { OrderedSet::new() };
         asked.remove(&self.me);
         asked.insert(prepared.coordinator);
@@ -135,9 +133,9 @@ impl TwoPhaseCommit {
             return self.on_decision(coordinator, transaction, false, context);
         }
         if coordinator != self.me {
-            context.note(note::IN_DOUBT);
+            context.note(Note::InDoubt);
         }
-        context.set_timer(self.settings.resend, Timer::Verdict(transaction));
+        context.set_timer(self.settings.again, Timer::Verdict(transaction));
         for node in self.nodes_to_ask(&prepared) {
             self.send(node, Message::Inquire { ask: prepared.ask.clone(), coordinator }, context);
         }
@@ -171,7 +169,7 @@ impl TwoPhaseCommit {
             self.disk.begun.refuse(part.op);
             context.sync();
         }
-        context.note(note::HELPED);
+        context.note(Note::SharedDecision);
         context.send(from, Message::Verdict { transaction, commits });
     }
 

@@ -1,9 +1,10 @@
 //! How the lab and the command line present two-phase commit.
 
+use super::Note;
 use crate::profile::recovery::{NoteRole, Recovery};
 use crate::profile::{Coordinator, Counted, Offered, Preset, Profile, WriteCost};
 
-const RECOVERY: Recovery = Recovery { notes: &[("in doubt", NoteRole::InDoubt)], ..Recovery::NONE };
+const RECOVERY: Recovery = Recovery { notes: &[(Note::InDoubt.name(), NoteRole::InDoubt)], ..Recovery::NONE };
 
 pub(crate) static PROFILE: Profile = Profile {
     term: Some("two-phase-commit"),
@@ -26,7 +27,6 @@ pub(crate) static PROFILE: Profile = Profile {
     }],
     coordinator: Coordinator::KeyOwner,
     drawn_timers: &["Votes", "Verdict"],
-    why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
     recovery: RECOVERY,
     ..Profile::DEFAULT

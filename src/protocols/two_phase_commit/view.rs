@@ -1,13 +1,15 @@
 //! The state that the map and the Node state panel show: locks, votes and decisions, and which node is waiting for which.
 
-use netsplit_sim::frame::{Column, Fact, Inspection, Leaderless, Part, ReplicaView, Shape, TableView};
+use netsplit_sim::frame::{Column, Fact, Leaderless, Part, Shape, TableView};
 use netsplit_sim::history::Many;
-use netsplit_sim::ids::{Endpoint, NodeId};
+use netsplit_sim::ids::Endpoint;
+use netsplit_sim::protocol::Carries;
 use netsplit_sim::time::Time;
 
 use super::TwoPhaseCommit;
 use super::disk::Prepared;
 use crate::describe::{call, key_name};
+use crate::prelude::*;
 
 impl TwoPhaseCommit {
     pub(super) fn show(&self, view: &mut ReplicaView) {
@@ -21,7 +23,7 @@ impl TwoPhaseCommit {
         self.disk.machine.view(view);
     }
 
-    pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
+    pub(super) fn inspect(&self, inspection: &mut Inspection) {
         let first = u32::from(self.me.0) + 1;
         let keys = format!("k{first}, k{}, …", first + u32::from(self.nodes));
         inspection.fields.push(("keys", keys));
@@ -129,10 +131,7 @@ impl TwoPhaseCommit {
 
 /// The participants that can't learn the decision, because every node that knows it is down or unreachable. No node can know
 /// this: it is only for display.
-pub(super) fn in_doubt(
-    nodes: &[Option<&TwoPhaseCommit>],
-    carries: &dyn Fn(NodeId, NodeId) -> bool,
-) -> Option<Leaderless> {
+pub(super) fn in_doubt(nodes: &[Option<&TwoPhaseCommit>], carries: Carries<'_>) -> Option<Leaderless> {
     let tells = |node: &TwoPhaseCommit, prepared: &Prepared, other: NodeId| {
         let works = nodes.get(other.index()).copied().flatten();
         let meets = other == node.me || carries(node.me, other) && carries(other, node.me);

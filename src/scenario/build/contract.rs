@@ -1,13 +1,12 @@
 //! Combines the contracts of nodes that have different parameters into one that holds for the whole cluster.
 
-use netsplit_sim::protocol::{Contract, Needs, Survives};
+use netsplit_sim::protocol::{Configuration, Contract, Needs, Survives};
 
-/// The contract that holds with each of several sets of parameters: the weakest of every part.
-pub fn weakest(parameters: &[Vec<u64>], of: impl Fn(&[u64]) -> Contract) -> Contract {
-    let mut different: Vec<&Vec<u64>> = parameters.iter().collect();
+/// The contract that holds with each of several configurations: the weakest of every part.
+pub fn weakest(configurations: &[Configuration], of: impl Fn(&Configuration) -> Contract) -> Contract {
+    let mut different: Vec<&Configuration> = configurations.iter().collect();
     different.dedup();
-    let contracts = different.into_iter().map(|parameters| of(parameters));
-    contracts.reduce(weaker_of).expect("a cluster has a node")
+    different.into_iter().map(of).reduce(weaker_of).expect("a cluster has a node")
 }
 
 fn weaker_of(mut a: Contract, b: Contract) -> Contract {
@@ -59,15 +58,15 @@ mod tests {
 
     #[test]
     fn the_weakest_of_each_part_holds() {
-        let contract = |parameters: &[u64]| {
-            let strong = parameters == [1];
+        let contract = |Configuration { values, .. }: &Configuration| {
+            let strong = values[0] == 1;
             let survives = |any: bool| if any { Survives::Any } else { Survives::Nodes(2) };
             let tolerance = |fault, survives| Tolerance { fault, survives, then: "It goes on." };
             Contract {
                 consistency: if strong { Consistency::Linearizable } else { Consistency::Eventual },
                 durability: "It is somewhere.",
                 reads: if strong { Needs::Primary(0) } else { Needs::Any(3) },
-                writes: Needs::Any(parameters[0] as u16),
+                writes: Needs::Any(values[0] as u16),
                 promises: if strong {
                     vec![Promise::Linearizable, Promise::Converges]
                 } else {
@@ -81,12 +80,12 @@ mod tests {
                 by_hand: Vec::new(),
             }
         };
-        let together = weakest(&[vec![1], vec![1], vec![4]], contract);
-        assert_eq!(together, weakest(&[vec![4], vec![1]], contract));
+        let together = weakest(&[[1].into(), [1].into(), [4].into()], contract);
+        assert_eq!(together, weakest(&[[4].into(), [1].into()], contract));
         assert_eq!(together.consistency, Consistency::Eventual);
         assert_eq!((together.reads, together.writes), (Needs::Primary(0), Needs::Any(4)));
         assert_eq!(together.promises, [Promise::Converges]);
         assert!(together.tolerances.iter().all(|t| t.survives == Survives::Nodes(2)));
-        assert_eq!(weakest(&[vec![1]], contract), contract(&[1]));
+        assert_eq!(weakest(&[[1].into()], contract), contract(&[1].into()));
     }
 }

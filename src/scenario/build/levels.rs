@@ -4,6 +4,7 @@ use netsplit_protocols::Entry;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{Call, Many};
 use netsplit_sim::level::Level;
+use netsplit_sim::protocol::Configuration;
 use netsplit_sim::setup::{Mix, Pace};
 
 use super::Built;
@@ -20,9 +21,9 @@ pub(crate) fn refusal(
     if level == Level::Default {
         return None;
     }
-    let Some(at_levels) = entry.at_levels() else { return Some(texts::NO_LEVELS) };
+    let Some(at_levels) = entry.at_levels else { return Some(texts::NO_LEVELS) };
     let (read, write) = if is_read { (level, Level::Default) } else { (Level::Default, level) };
-    at_levels(&mut parameters.to_vec(), nodes, read, write).err()
+    at_levels(&mut parameters.into(), nodes, read, write).err()
 }
 
 impl Built {
@@ -33,7 +34,8 @@ impl Built {
             for (name, is_read, level) in
                 [("read_level", true, client.read_level), ("write_level", false, client.write_level)]
             {
-                let why_not = |level| refusal(self.entry, &self.parameters, self.group_size, level, is_read);
+                let why_not =
+                    |level| refusal(self.entry, &self.configuration.values, self.group_size, level, is_read);
                 if let Some(why) = why_not(level) {
                     let allowed =
                         one_of(Level::ALL.into_iter().filter(|one| why_not(*one).is_none()).map(Level::id));
@@ -45,18 +47,22 @@ impl Built {
         problems
     }
 
-    /// For each of these parameter lists, the equivalent list at each pair of levels that the run uses.
-    pub(crate) fn at_levels_in_use(&self, lists: Vec<Vec<u64>>, members: u16) -> Vec<Vec<u64>> {
-        let Some(at_levels) = self.entry.at_levels() else { return lists };
+    /// For each of these configurations, the equivalent one at each pair of levels that the run uses.
+    pub(crate) fn at_levels_in_use(
+        &self,
+        configurations: Vec<Configuration>,
+        members: u16,
+    ) -> Vec<Configuration> {
+        let Some(at_levels) = self.entry.at_levels else { return configurations };
         let (reads, writes) = (self.levels_in_use(true), self.levels_in_use(false));
         let mut all = Vec::new();
-        for list in &lists {
+        for configuration in &configurations {
             for &read in &reads {
                 for &write in &writes {
-                    let mut list = list.clone();
+                    let mut configuration = configuration.clone();
                     // A level that a later `configure` step makes impossible leaves the parameters as they are.
-                    _ = at_levels(&mut list, members, read, write);
-                    all.push(list);
+                    _ = at_levels(&mut configuration, members, read, write);
+                    all.push(configuration);
                 }
             }
         }

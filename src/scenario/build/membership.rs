@@ -19,7 +19,7 @@ pub(crate) struct MembershipRules {
 impl MembershipRules {
     pub(crate) fn of(scenario: &Scenario, entry: &Entry) -> Self {
         let initial = scenario.initial_size();
-        let joining = if scenario.has_controller_with(entry) { Joining::Controller } else { entry.joining() };
+        let joining = if scenario.has_controller_with(entry) { Joining::Controller } else { entry.joining };
         Self { joining, initial }
     }
 

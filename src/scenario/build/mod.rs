@@ -12,14 +12,14 @@ pub(crate) mod validate;
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
-use netsplit_protocols::partitioning::Layout;
 use netsplit_protocols::scripted::Program;
-use netsplit_protocols::{Entry, on_demand, sharded};
+use netsplit_protocols::{Entry, on_demand};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::SiteId;
-use netsplit_sim::protocol::{About, Parameter, Range};
+use netsplit_sim::layout::Layout;
+use netsplit_sim::protocol::{About, Configuration, Parameter, Range};
 use netsplit_sim::setup::{LinkSetup, Mix, Setup};
 use netsplit_sim::time::Time;
 
@@ -35,12 +35,8 @@ use crate::problem::{Problem, one_of};
 /// A valid scenario, converted to the simulator's types.
 pub struct Built {
     pub setup: Setup,
-    /// In the protocol's order.
-    pub parameters: Vec<u64>,
-    /// The region of each node, encoded. A cluster without shards receives it after the protocol's parameters.
-    pub regions: Vec<u64>,
-    /// How the data is sharded at the start; `None`: every node holds all of it.
-    pub layout: Option<Layout>,
+    /// The settings that the cluster starts with.
+    pub configuration: Configuration,
     /// Whether the cluster has a controller, and so runs in the sharding layer.
     pub has_controller: bool,
     /// How many nodes replicate a shard; without sharding, all of them.
@@ -57,12 +53,12 @@ pub struct Built {
 impl Built {
     /// Whether each node has only some of the keys, and clients may ask for several keys at once.
     pub fn is_sharded(&self) -> bool {
-        self.layout.is_some() || self.about.transactions
+        self.layout().is_some() || self.about.transactions
     }
 
-    /// The parameters that the cluster starts with: the encoded sharding, if there is one, and then the protocol's.
-    pub fn startup_parameters(&self) -> Vec<u64> {
-        sharding::encode_parameters(self.layout.as_ref(), &self.parameters, &self.regions)
+    /// How the data is sharded at the start; `None` if every node holds all of it.
+    pub fn layout(&self) -> Option<&Layout> {
+        self.configuration.layout.as_deref()
     }
 
     /// Refuses a run whose code the page hasn't downloaded. The lab waits for its downloads, so this only keeps an oversight
@@ -76,16 +72,12 @@ impl Built {
         }
     }
 
-    pub fn new_cluster(&self) -> Cluster {
-        let mut parameters = self.startup_parameters();
+    pub(crate) fn new_cluster(&self) -> Cluster {
         if let Some(program) = &self.program {
-            return (program.build)(&self.setup, &parameters);
-        }
-        if self.has_controller && self.layout.is_none() {
-            parameters = sharded::single_group(self.entry.index, &parameters);
+            return (program.build)(&self.setup, &self.configuration);
         }
         let sharded = self.entry.sharded.filter(|_| self.has_controller);
-        sharded.unwrap_or(self.entry.build)(&self.setup, &parameters)
+        sharded.unwrap_or(self.entry.build)(&self.setup, &self.configuration)
     }
 }
 
@@ -165,7 +157,7 @@ fn convert(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Built, Ve
     let program = scripted::program(&mut check, scenario, &setup);
     let about = program.as_ref().map_or_else(entry.about, |program| program.about.clone());
     membership::check_spares(&mut check, scenario, entry);
-    let layout = sharding::checked(&mut check, scenario, entry.index);
+    let layout = sharding::checked(&mut check, scenario);
     let has_controller = scenario.has_controller_with(entry);
     if (layout.is_some() || scenario.partitioning.is_none() && has_controller) && entry.sharded.is_none() {
         let why = if about.transactions { texts::SPLITS_ITSELF } else { texts::CANT_SHARD };
@@ -183,12 +175,9 @@ fn convert(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Built, Ve
     let script = if lacks_engine { Vec::new() } else { script_state.script(&mut check, &about, scenario, 0) };
     check_values(&mut check, scenario);
     if check.problems.is_empty() {
-        let regions = sharding::encoded_regions(scenario);
         Ok(Built {
             setup,
-            parameters,
-            regions,
-            layout,
+            configuration: sharding::configuration(parameters, layout, &sharding::regions(scenario)),
             has_controller,
             group_size: group,
             script,

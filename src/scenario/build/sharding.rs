@@ -1,8 +1,11 @@
 //! Validates a scenario's `[partitioning]` table, and converts it to a [`Layout`].
 
 use netsplit_protocols::Entry;
-use netsplit_protocols::partitioning::{self, Block, Layout, Partitioner};
+use netsplit_protocols::partitioning::{self, Partitioner};
 use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::layout::{Block, Layout, ShardSettings};
+use netsplit_sim::protocol::{Configuration, Parameter, Settings};
+use netsplit_sim::regions::Regions;
 
 use super::given_values;
 use crate::build::validate::Validator;
@@ -25,7 +28,7 @@ impl Scenario {
 
     pub(crate) fn has_controller_with(&self, entry: &Entry) -> bool {
         let is_chosen = |(id, choice): &(&str, &str)| matches!(self.protocol.parameters.get(*id), Some(ParameterValue::Choice(chosen)) if chosen == choice);
-        self.partitioning.is_some() || entry.controller_choices().iter().any(is_chosen)
+        self.partitioning.is_some() || entry.controller_choices.iter().any(is_chosen)
     }
 
     /// How many nodes replicate a shard at the start; without sharding, all but the spare ones. The bounds of a protocol's
@@ -37,13 +40,11 @@ impl Scenario {
 
 /// The sharding at the start; `None` if there is none, or it is wrong.
 pub(crate) fn layout(scenario: &Scenario) -> Option<Layout> {
-    let name = &scenario.protocol.name;
-    let protocol = netsplit_protocols::ALL.iter().position(|entry| (entry.about)().id == name);
-    checked(&mut Validator::new(Names::of(scenario)), scenario, protocol.unwrap_or_default() as u16)
+    checked(&mut Validator::new(Names::of(scenario)), scenario)
 }
 
-/// Like [`layout`], but reports what is wrong. `protocol` is the index of the replication protocol.
-pub(super) fn checked(check: &mut Validator, scenario: &Scenario, protocol: u16) -> Option<Layout> {
+/// Like [`layout`], but reports what is wrong.
+pub(super) fn checked(check: &mut Validator, scenario: &Scenario) -> Option<Layout> {
     let partitioning = scenario.partitioning.as_ref()?;
     let scheme = partitioning::ALL.iter().position(|entry| (entry.about)().id == partitioning.scheme);
     let Some(scheme) = scheme else {
@@ -54,20 +55,19 @@ pub(super) fn checked(check: &mut Validator, scenario: &Scenario, protocol: u16)
         return None;
     };
     let partitioner = &partitioning::ALL[scheme];
+    let all = scenario.nodes.len() as u16;
     let mut layout = Layout {
         keys: scenario.keys.clamp(1, limits::KEYS),
         nodes: initial_members(scenario),
-        regions: regions(scenario),
+        regions: region_of_each_node(scenario),
         rooms: replicas_by_site(scenario),
         scheme: scheme as u16,
-        protocol,
-        common: Vec::new(),
+        settings: ShardSettings::defaults(all),
         own: Vec::new(),
         blocks: blocks(check, scenario, partitioning, partitioner),
         pins: Vec::new(),
     };
     let known = parameters(partitioner);
-    let all = scenario.nodes.len() as u16;
     let mut values: Vec<u64> = known.iter().map(|p| p.range.default_value(all)).collect();
     let given = &partitioning.parameters;
     for (index, value) in given_values(check, "partitioning", &partitioning.scheme, &known, all, given) {
@@ -81,34 +81,35 @@ pub(super) fn checked(check: &mut Validator, scenario: &Scenario, protocol: u16)
 }
 
 /// The parameters that every scheme has, followed by the scheme's own.
-pub(crate) fn parameters(partitioner: &Partitioner) -> Vec<netsplit_sim::protocol::Parameter> {
-    let mut all = partitioning::layout::parameters();
+pub(crate) fn parameters(partitioner: &Partitioner) -> Vec<Parameter> {
+    let mut all = ShardSettings::parameters();
     all.extend((partitioner.about)().parameters);
     all
 }
 
 /// In the order of [`parameters`].
 pub(crate) fn values(layout: &Layout) -> Vec<u64> {
-    layout.common.iter().chain(&layout.own).copied().collect()
+    [&layout.settings.values()[..], &layout.own].concat()
 }
 
 /// In the order of [`parameters`].
 pub(crate) fn set_values(layout: &mut Layout, values: &[u64]) {
-    let common = partitioning::layout::parameters().len().min(values.len());
-    layout.common = values[..common].to_vec();
+    let common = ShardSettings::parameters().len().min(values.len());
+    layout.settings = ShardSettings::read(&values[..common].into());
     layout.own = values[common..].to_vec();
 }
 
-/// Encodes a cluster's parameters: the sharding, if there is one, then the protocol's parameters, and without sharding
-/// also the regions of the nodes.
-pub(crate) fn encode_parameters(layout: Option<&Layout>, parameters: &[u64], regions: &[u64]) -> Vec<u64> {
-    match layout {
-        Some(layout) => [&layout.to_words(), parameters].concat(),
-        None => [parameters, regions].concat(),
-    }
+/// With shards, the regions are left out, because the layout has them.
+pub(crate) fn configuration(values: Vec<u64>, layout: Option<Layout>, regions: &Regions) -> Configuration {
+    let regions = if layout.is_some() { Regions::default() } else { regions.clone() };
+    Configuration { values, regions, layout: layout.map(Box::new) }
 }
 
-fn regions(scenario: &Scenario) -> Vec<u16> {
+pub(crate) fn regions(scenario: &Scenario) -> Regions {
+    Regions::new(&region_of_each_node(scenario), &replicas_by_site(scenario))
+}
+
+fn region_of_each_node(scenario: &Scenario) -> Vec<u16> {
     scenario.nodes.iter().map(|node| node.region).collect()
 }
 
@@ -116,12 +117,7 @@ fn regions(scenario: &Scenario) -> Vec<u16> {
 fn replicas_by_site(scenario: &Scenario) -> Vec<u16> {
     let rooms: Vec<u16> = scenario.sites.iter().map(|site| site.replicas).collect();
     let has_room = |region: u16| rooms.get(usize::from(region)).is_some_and(|room| *room > 0);
-    if regions(scenario).into_iter().any(has_room) { rooms } else { Vec::new() }
-}
-
-/// The regions of the nodes, encoded to follow a protocol's parameters.
-pub(crate) fn encoded_regions(scenario: &Scenario) -> Vec<u64> {
-    netsplit_protocols::parts::regions::words(&regions(scenario), &replicas_by_site(scenario))
+    if region_of_each_node(scenario).into_iter().any(has_room) { rooms } else { Vec::new() }
 }
 
 /// The nodes that are in the cluster at the start.

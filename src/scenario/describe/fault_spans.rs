@@ -120,7 +120,7 @@ pub struct FaultSpan {
     pub text: String,
 }
 
-/// Pass [`crate::Session::played_scenario`], so that the spans name real nodes wherever those are known.
+/// Pass [`crate::PlayedRun::played_scenario`], so that the spans name real nodes wherever those are known.
 pub fn fault_spans(scenario: &Scenario) -> Vec<FaultSpan> {
     let names = Names::of(scenario);
     let endpoints = names.endpoints();
@@ -265,7 +265,7 @@ impl<'a> CutTracker<'a> {
 }
 
 /// Brings the cuts among these endpoints up to date with an action: see [`Scenario::expand_sites`].
-pub fn update_cuts(cuts: &mut Cuts, endpoints: &[Endpoint], action: &StepAction) {
+pub(crate) fn update_cuts(cuts: &mut Cuts, endpoints: &[Endpoint], action: &StepAction) {
     let StepAction::Do(action) = action else { return };
     let pair = |a: &Endpoint, b: &Endpoint| (*a.min(b), *a.max(b));
     match action {

@@ -12,7 +12,6 @@ pub(crate) mod texts;
 pub mod units;
 mod values;
 
-pub use netsplit_protocols::wording;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::Leaderless;
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome, Query, QueryId};
@@ -60,7 +59,7 @@ pub fn drop_cause(why: DropCause) -> &'static str {
     }
 }
 
-pub fn timer_kind(label: u8, about: &About) -> &'static str {
+pub(crate) fn timer_kind(label: u8, about: &About) -> &'static str {
     about.timers.get(usize::from(label)).map_or(texts::TIMER, |kind| kind.name)
 }
 
@@ -269,8 +268,8 @@ fn bare_event(event: &Event, trace: &Trace, history: &History, about: &About, na
             texts::shows(names.node(node), shown)
         }
         EventKind::Noted { node, note } => {
-            let note = about.notes.get(usize::from(note)).map_or(texts::UNKNOWN_NOTE, |note| note.name);
-            texts::noted(names.node(node), wording::note(note))
+            let note = about.notes.get(usize::from(note)).map_or(texts::UNKNOWN_NOTE, |note| note.wording);
+            texts::noted(names.node(node), note)
         }
         EventKind::Held { message: held } => texts::on_hold(message(trace, held, about, names)),
         EventKind::Released { message: held } => texts::released(message(trace, held, about, names)),

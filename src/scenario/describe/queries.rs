@@ -164,7 +164,7 @@ mod tests {
         (state(query), outcome(query, &history, &about))
     }
 
-    const LATE: Outcome = Outcome::Unknown(netsplit_sim::reasons::SHARD_TIMEOUT);
+    const LATE: Outcome = Outcome::Unknown(netsplit_sim::reasons::Reason::ShardTimeout);
 
     #[test]
     fn an_answer_says_whether_it_is_exact_or_partial() {
@@ -192,7 +192,10 @@ mod tests {
         let pair = Many::Pair { first: Key(0), second: Key(1) };
         let of = |outcome| told_by("two-phase-commit", pair, &[outcome; 2]).1;
         assert_eq!(of(Outcome::Written), "both written after 4.20 ms, in one transaction");
-        assert_eq!(of(Outcome::Refused("no vote")), "the transaction had no effect, after 4.20 ms: no vote");
+        assert_eq!(
+            of(Outcome::Refused(netsplit_sim::reasons::Reason::Own(&"no vote"))),
+            "the transaction had no effect, after 4.20 ms: no vote"
+        );
         assert!(of(LATE).starts_with("the client doesn’t know whether the transaction committed or aborted"));
         let read = told_by("two-phase-commit", Many::All, &[Outcome::Read(None); 2]).1;
         assert!(read.starts_with("complete: all 2 keys"), "{read}");

@@ -24,7 +24,7 @@ impl Scenario {
     /// Drops the steps that became invalid when the protocol's parameters changed the controller's job.
     pub fn fit_script_to_controller(&mut self) {
         let Some(entry) = netsplit_protocols::find(&self.protocol.name) else { return };
-        let needs_controller = |id: &str, value: Option<&ParameterValue>| matches!(value, Some(ParameterValue::Choice(choice)) if entry.controller_choices().contains(&(id, choice.as_str())));
+        let needs_controller = |id: &str, value: Option<&ParameterValue>| matches!(value, Some(ParameterValue::Choice(choice)) if entry.controller_choices.contains(&(id, choice.as_str())));
         let initial = &self.protocol.parameters;
         self.script.retain_mut(|step| {
             let StepAction::Configure { parameters, partitioning, .. } = &mut step.action else {

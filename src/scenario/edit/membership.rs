@@ -1,9 +1,10 @@
 //! Adds and removes single nodes and clients, either at an instant of the run or from its start.
 
-use netsplit_protocols::partitioning::layout;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId, SiteId};
+use netsplit_sim::layout::ShardSettings;
 use netsplit_sim::protocol::Parameter;
+use netsplit_sim::protocol::Settings as _;
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Time;
 
@@ -25,7 +26,7 @@ impl Scenario {
         let id = (0..count).map(NodeId).find(is_unused).unwrap_or(NodeId(count));
         // The default replication factor grows with the number of nodes.
         if let Some(partitioning) = &mut self.partitioning {
-            for Parameter { id, range, .. } in layout::parameters() {
+            for Parameter { id, range, .. } in ShardSettings::parameters() {
                 let default = range.default_value(count);
                 if default != range.default_value(count + 1) {
                     partitioning

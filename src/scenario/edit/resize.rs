@@ -3,7 +3,9 @@
 
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId};
+use netsplit_sim::layout::ShardSettings;
 use netsplit_sim::protocol::Parameter;
+use netsplit_sim::protocol::Settings as _;
 use netsplit_sim::setup::{Mix, Position};
 
 use crate::build::script::edits::{message_label, timer_label};
@@ -87,7 +89,7 @@ impl Scenario {
             }
         };
         if let Some(partitioning) = &mut self.partitioning {
-            for parameter in netsplit_protocols::partitioning::layout::parameters() {
+            for parameter in ShardSettings::parameters() {
                 clamp(&mut partitioning.parameters, &parameter, self.nodes.len() as u16);
             }
         }

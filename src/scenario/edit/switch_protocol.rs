@@ -1,6 +1,5 @@
 //! Switches a scenario to another protocol, for comparisons.
 
-use netsplit_protocols::Entry;
 use netsplit_protocols::profile::Purpose;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::Key;
@@ -48,7 +47,7 @@ impl Scenario {
         other.script.clear();
         for step in &self.script {
             let is_supported = matches!(&step.action, StepAction::Do(Action::Reshape(change)) if keeps_joins && rules.allows(change));
-            let (keep, drop) = if entry.has_leader() || step.action.roles().is_empty() {
+            let (keep, drop) = if entry.has_leader || step.action.roles().is_empty() {
                 if is_supported {
                     (Some(step.action.clone()), None)
                 } else {
@@ -72,7 +71,7 @@ impl Scenario {
     /// Broadcast and consensus get plain writes in place of other updates. Consensus also needs unused keys, so all clients
     /// go through the keys in the same order, and compete for each. Switching away from consensus takes that back.
     pub fn fit_workload(&mut self, previous: &str) {
-        let purpose = |id| netsplit_protocols::find(id).map_or(Purpose::Store, Entry::purpose);
+        let purpose = |id| netsplit_protocols::find(id).map_or(Purpose::Store, |entry| entry.purpose);
         let (old, new) = (purpose(previous), purpose(&self.protocol.name));
         let mut active: Vec<_> =
             self.clients.iter_mut().filter(|client| client.pace != Pace::Silent).collect();

@@ -19,7 +19,7 @@
 use netsplit_sim::history::{CallKind, History};
 use netsplit_sim::time::{Span, Time};
 
-pub const YEAR_S: f64 = 365.25 * 24.0 * 3_600.0;
+pub(crate) const YEAR_S: f64 = 365.25 * 24.0 * 3_600.0;
 
 /// How much later than usual an answer may come and still count as served.
 pub const LATE: Span = Span::from_ms(250);
@@ -128,11 +128,11 @@ impl Uptime {
     }
 
     /// The mean time from the end of a failure to the next one.
-    pub fn mtbf_ms(&self) -> Option<f64> {
+    pub(crate) fn mtbf_ms(&self) -> Option<f64> {
         self.for_each_failure(Span(self.asked.0 - self.down.0))
     }
 
-    pub fn mttr_ms(&self) -> Option<f64> {
+    pub(crate) fn mttr_ms(&self) -> Option<f64> {
         self.for_each_failure(self.down)
     }
 
@@ -203,7 +203,7 @@ mod tests {
                 outcome: match returned {
                     None => Outcome::Pending,
                     Some(_) if success => found,
-                    Some(_) => Outcome::Unknown("no answer"),
+                    Some(_) => Outcome::Unknown(netsplit_sim::reasons::Reason::ClientTimeout),
                 },
                 version: None,
             });

@@ -70,7 +70,7 @@ impl AcknowledgedWrites {
     }
 
     /// The staleness by the second rule alone, for a protocol whose versions are only the numbers of its operations.
-    pub fn staleness_in_real_time(&self, read: &Operation) -> Staleness {
+    pub(crate) fn staleness_in_real_time(&self, read: &Operation) -> Staleness {
         let later = match read.version {
             None => &self.by_version[..],
             Some(version) => {

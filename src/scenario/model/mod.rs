@@ -32,7 +32,7 @@ pub use role::Role;
 pub use step::{Step, StepAction};
 
 /// The format version of files and links. Later builds still read it.
-pub const VERSION: u64 = 1;
+pub(crate) const VERSION: u64 = 1;
 
 /// Everything that determines a run.
 #[derive(Clone, Debug, PartialEq)]

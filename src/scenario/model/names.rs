@@ -67,7 +67,7 @@ impl Names {
     }
 
     /// The role with this name, unless a node, a client or a site has the name.
-    pub fn find_role(&self, name: &str) -> Option<Role> {
+    pub(crate) fn find_role(&self, name: &str) -> Option<Role> {
         let is_free = self.find(name).is_none() && self.find_site(name).is_none();
         Role::ALL.into_iter().find(|role| is_free && role.name() == name)
     }

@@ -10,7 +10,7 @@ use super::Parameters;
 pub struct Partitioning {
     /// Such as `ring`.
     pub scheme: String,
-    /// By id: those of every scheme ([`netsplit_protocols::partitioning::layout::parameters`]) and the scheme's own.
+    /// By id: those of every scheme ([`netsplit_sim::layout::ShardSettings`]) and the scheme's own.
     /// A missing one has its default. Bounds and defaults are those of a cluster of all nodes, spares included.
     pub parameters: Parameters,
     /// For a scheme with split points; empty: the scheme makes them.

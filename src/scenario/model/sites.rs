@@ -48,7 +48,7 @@ impl Scenario {
     }
 
     /// Whether a step of the script moves a node or a client to this site.
-    pub fn is_destination(&self, site: SiteId) -> bool {
+    pub(crate) fn is_destination(&self, site: SiteId) -> bool {
         self.script
             .iter()
             .any(|step| matches!(step.action, StepAction::Do(Action::Relocate(_, to)) if to == site))
@@ -104,7 +104,7 @@ impl Scenario {
     }
 
     /// Expands a step about a whole site into one action for each node or link. Other steps are returned as they are.
-    pub fn expand_sites(&self, step: &StepAction) -> Vec<StepAction> {
+    pub(crate) fn expand_sites(&self, step: &StepAction) -> Vec<StepAction> {
         match step {
             StepAction::Do(Action::Site(site, what)) if !matches!(what, SiteAction::Move(_)) => {
                 let (here, others): (Vec<_>, Vec<_>) =

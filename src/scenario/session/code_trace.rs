@@ -10,7 +10,7 @@ use netsplit_sim::observe::watch::{self, Mark, Source};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{EventKind, Trace};
 
-use super::Session;
+use super::PlayedRun;
 
 /// How many events the replay continues past an action, because a busy node handles it later.
 const LATER: usize = 400;
@@ -40,7 +40,7 @@ pub fn source(path: &str) -> Option<&'static Source> {
     SOURCES.iter().find(|source| source.path == path)
 }
 
-pub fn is_handled(kind: EventKind) -> bool {
+pub(crate) fn is_handled(kind: EventKind) -> bool {
     handler(kind).is_some()
 }
 
@@ -71,7 +71,7 @@ pub fn handled_event(trace: &Trace, id: EventId) -> Option<EventId> {
     comes_of_code.then_some(event.cause)
 }
 
-impl Session {
+impl PlayedRun {
     /// The code that handled an event, or that caused it. `None` if no protocol code ran.
     pub fn code_trace(&self, id: EventId) -> Option<CodeTrace> {
         let trace = self.runner.cluster.trace();

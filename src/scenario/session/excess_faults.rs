@@ -6,10 +6,10 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Contract, Fault, Promise, Survives, Tolerance};
 use netsplit_sim::time::Time;
 
-use super::Session;
+use super::PlayedRun;
 use super::texts;
 
-impl Session {
+impl PlayedRun {
     /// If a node has no persistence, the contract tolerates crashes only as far as it tolerates wipes.
     pub(super) fn count_crashes_as_wipes(&self, contract: &mut Contract) {
         let has_persistence = self.runner.built.setup.nodes.iter().all(|node| node.persistent);

@@ -8,10 +8,10 @@ use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
 use super::guarantees::reason_for;
-use super::{Session, texts};
+use super::{PlayedRun, texts};
 use crate::metrics::lost_writes::{LossCause, LostWrite};
 
-impl Session {
+impl PlayedRun {
     /// Whether a violation of this checker's guarantee would be expected now, and why. It begins with “This is
     /// expected” or “This is not expected”.
     pub fn expectation(&self, checker: &str) -> String {
@@ -57,15 +57,15 @@ impl Session {
 
     /// Each set of parameters, by node, that has been replaced, and when. The oldest is first.
     pub(super) fn earlier_settings(&self) -> Vec<(Time, Vec<Vec<u64>>)> {
-        let mut by_node = vec![self.runner.built.parameters.clone(); self.parameters_now().len()];
+        let mut by_node = vec![self.runner.built.configuration.values.clone(); self.parameters_now().len()];
         let (mut earlier, mut since) = (Vec::new(), Time::ZERO);
         for timed in self.applied_until(Time::MAX) {
-            let Action::Configure(only, words) = &timed.action else { continue };
+            let Action::Configure(only, configuration) = &timed.action else { continue };
             if timed.at > since {
                 earlier.push((timed.at, by_node.clone()));
             }
             since = timed.at;
-            let (_, values) = self.runner.script_state.split_parameters(words);
+            let values = configuration.values.clone();
             match only.and_then(|node| by_node.get_mut(node.index())) {
                 Some(own) => *own = values,
                 None => by_node.fill(values),

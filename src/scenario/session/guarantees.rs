@@ -1,21 +1,23 @@
 //! Determines which guarantees apply to a session, given its current parameters, commands and faults.
 
-use netsplit_protocols::profile::{Purpose, SESSION_CHOICES};
+use netsplit_protocols::profile::Purpose;
 use netsplit_protocols::sharded;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::{Choice, Consistency, Contract, Joining, Level, Promise, Promotion};
+use netsplit_sim::protocol::{
+    Choice, Configuration, Consistency, Contract, Joining, Level, Promise, Promotion,
+};
 use netsplit_sim::time::{Span, Time};
 
-use super::Session;
+use super::PlayedRun;
 use super::texts;
 use crate::build::TimedAction;
 use crate::build::contract::weakest;
 use crate::build::levels::refusal;
 use crate::model::Home;
 
-impl Session {
+impl PlayedRun {
     /// The contract with the current parameters and after the commands so far. If nodes have different parameters, it has
     /// only the guarantees that hold for all of them.
     pub fn contract(&self) -> Contract {
@@ -40,7 +42,7 @@ impl Session {
     /// Like [`Self::group_size`], after the joins and departures that have finished. A read replica doesn't count.
     pub fn voter_count(&self) -> u16 {
         let built = &self.runner.built;
-        if built.layout.is_some() || built.entry.joining() != Joining::Members {
+        if built.layout().is_some() || built.entry.joining != Joining::Members {
             return self.group_size();
         }
         let (cluster, nodes) = (self.cluster(), built.setup.nodes.len() as u16);
@@ -124,7 +126,7 @@ impl Session {
     /// Whether this node is a spare that gets the data when it joins, but no vote.
     pub fn is_read_replica(&self, node: NodeId) -> bool {
         let built = &self.runner.built;
-        built.entry.joining() == Joining::ReadReplicas
+        built.entry.joining == Joining::ReadReplicas
             && !built.has_controller
             && built.setup.nodes.get(node.index()).is_some_and(|node| node.spare)
     }
@@ -150,12 +152,12 @@ impl Session {
                 .parameters
                 .iter()
                 .zip(values)
-                .any(|(one, value)| one.is_one_of(SESSION_CHOICES, *value))
+                .any(|(one, value)| one.is_one_of(self.runner.built.entry.session_choices, *value))
         };
-        let mut before = has_tokens(&self.runner.built.parameters);
+        let mut before = has_tokens(&self.runner.built.configuration.values);
         actions.iter().any(|timed| {
-            let Action::Configure(only, words) = &timed.action else { return false };
-            let after = has_tokens(&self.runner.script_state.split_parameters(words).1);
+            let Action::Configure(only, configuration) = &timed.action else { return false };
+            let after = has_tokens(&configuration.values);
             std::mem::replace(&mut before, after) != after && (timed.at > Time::ZERO || only.is_some())
         })
     }
@@ -171,12 +173,14 @@ impl Session {
 
     /// The flaw that is on now, or else the last one that was on. Its damage can show after it has been switched off.
     pub fn flaw_so_far(&self) -> Option<Choice> {
-        let (built, script_state) = (&self.runner.built, &self.runner.script_state);
+        let built = &self.runner.built;
         let mut earlier = built.script[..self.runner.applied].iter().rev().filter_map(|timed| {
-            let Action::Configure(_, words) = &timed.action else { return None };
-            self.about().flaw(&script_state.split_parameters(words).1)
+            let Action::Configure(_, configuration) = &timed.action else { return None };
+            self.about().flaw(&configuration.values)
         });
-        self.current_flaw().or_else(|| earlier.next()).or_else(|| self.about().flaw(&built.parameters))
+        self.current_flaw()
+            .or_else(|| earlier.next())
+            .or_else(|| self.about().flaw(&built.configuration.values))
     }
 
     /// Whether a client may ask nodes at several sites, one after the other. A move to another site can change its nearest node.
@@ -212,7 +216,7 @@ impl Session {
         }
     }
 
-    /// Like [`Session::guarantee_status`], whatever the faults.
+    /// Like [`Self::guarantee_status`], whatever the faults.
     pub fn guarantee_status_without_faults(&self) -> impl Fn(&str) -> (bool, &'static str) + use<> {
         self.status_with(self.parameters_now(), Time::MAX)
     }
@@ -247,20 +251,20 @@ impl Session {
     fn missing_guarantees(&self, parameters: &[Vec<u64>]) -> Vec<(Promise, &'static str)> {
         let (entry, script_state) = (self.runner.built.entry, &self.runner.script_state);
         let members = if self.is_single_with_readers() { 2 } else { script_state.group_size() };
-        let own = self.placed_parameters(parameters, members);
-        let at_default_levels = weakest(&own, |values| (entry.contract)(values, members)).promises;
+        let own = self.placed_configurations(parameters, members);
+        let at_default_levels = weakest(&own, |one| (entry.contract)(one, members)).promises;
         let mut missing = Vec::new();
-        for values in self.group_parameters(parameters, members) {
-            let made = (entry.contract)(&values, members).promises;
+        for configuration in self.group_configurations(parameters, members) {
+            let made = (entry.contract)(&configuration, members).promises;
             let applies = |promise: &Promise| {
-                !promise.needs_milestones() || entry.purpose().properties().contains(promise)
+                !promise.needs_milestones() || entry.purpose.properties().contains(promise)
             };
             for promise in Promise::ALL.into_iter().filter(applies) {
                 if !made.iter().any(|one| one.checker() == promise.checker()) {
-                    let reason = if at_default_levels.contains(&promise) && !own.contains(&values) {
+                    let reason = if at_default_levels.contains(&promise) && !own.contains(&configuration) {
                         Some(texts::WEAKER_LEVEL)
                     } else {
-                        (entry.profile().why_not_guaranteed)(&values, members, promise)
+                        entry.why_not_guaranteed(&configuration, members, promise)
                     };
                     let fallback = (promise == Promise::ReadAtomic).then_some(texts::NO_TRANSACTIONS);
                     missing.extend(reason.or(fallback).map(|reason| (promise, reason)));
@@ -277,7 +281,7 @@ impl Session {
     /// Whether a client may use this level for its reads, or else for its writes.
     pub fn supports_level(&self, level: Level, for_reads: bool) -> bool {
         let built = &self.runner.built;
-        refusal(built.entry, &built.parameters, built.group_size, level, for_reads).is_none()
+        refusal(built.entry, &built.configuration.values, built.group_size, level, for_reads).is_none()
     }
 
     /// The operations that every node supports with its current parameters.
@@ -289,7 +293,7 @@ impl Session {
         let mut each = script_state
             .parameters_by_node()
             .iter()
-            .map(|parameters| (self.runner.built.entry.calls)(parameters));
+            .map(|parameters| (self.runner.built.entry.calls)(&parameters.clone().into()));
         let mut calls = each.next().unwrap_or_default();
         for others in each {
             calls.retain(|kind| others.contains(kind));
@@ -300,19 +304,19 @@ impl Session {
     /// The contract for a group of `members` nodes, given the parameters of each.
     pub(super) fn contract_of(&self, parameters: &[Vec<u64>], members: u16) -> Contract {
         let built = &self.runner.built;
-        weakest(&self.group_parameters(parameters, members), |values| match built.layout {
-            Some(_) => sharded::contract(built.entry.contract, values, members),
-            None => (built.entry.contract)(values, members),
+        weakest(&self.group_configurations(parameters, members), |configuration| match built.layout() {
+            Some(_) => sharded::contract(built.entry.contract, configuration, members),
+            None => (built.entry.contract)(configuration, members),
         })
     }
 
-    /// Like [`Self::placed_parameters`], at each pair of levels that the clients use.
-    fn group_parameters(&self, parameters: &[Vec<u64>], members: u16) -> Vec<Vec<u64>> {
-        self.runner.built.at_levels_in_use(self.placed_parameters(parameters, members), members)
+    /// Like [`Self::placed_configurations`], at each pair of levels that the clients use.
+    fn group_configurations(&self, parameters: &[Vec<u64>], members: u16) -> Vec<Configuration> {
+        self.runner.built.at_levels_in_use(self.placed_configurations(parameters, members), members)
     }
 
-    /// The parameters with which the protocol runs in groups of `members` nodes, given those of each node.
-    fn placed_parameters(&self, parameters: &[Vec<u64>], members: u16) -> Vec<Vec<u64>> {
+    /// The configurations with which the protocol runs in groups of `members` nodes, given the parameters of each node.
+    fn placed_configurations(&self, parameters: &[Vec<u64>], members: u16) -> Vec<Configuration> {
         let of = |values: &Vec<u64>| {
             // A shard may have been given fewer nodes by hand.
             let bounded = values.iter().zip(&self.runner.built.about.parameters).map(|(value, parameter)| {
@@ -321,7 +325,7 @@ impl Session {
             });
             self.runner.script_state.with_regions(bounded.collect(), members)
         };
-        let mut placed: Vec<Vec<u64>> = parameters.iter().flat_map(of).collect();
+        let mut placed: Vec<Configuration> = parameters.iter().flat_map(of).collect();
         placed.dedup();
         placed
     }

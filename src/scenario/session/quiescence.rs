@@ -1,9 +1,8 @@
 //! Detects whether the cluster is quiescent, so that replicas that differ will stay different.
 
-use netsplit_protocols::partitioning::Layout;
 use netsplit_sim::frame::{FlightFrame, Frame, NodeFrame, Status};
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::About;
+use netsplit_sim::protocol::{About, Configuration};
 use netsplit_sim::sharding::{ShardMap, ShardState};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
@@ -41,14 +40,12 @@ pub(crate) fn is_quiescent(about: &About, frame: &Frame, trace: &[Event]) -> boo
 
 fn quiet_period(about: &About, frame: &Frame) -> Span {
     let times = frame.nodes.iter().flat_map(|node| {
-        // With sharding, its parameters come before the protocol's.
-        let sharding = node.replica.sharding.as_ref().and_then(|_| Layout::from_words(&node.parameters));
-        let (own, start) = sharding.map_or((0, 0), |(layout, length)| {
-            (layout.pause().max(layout.linger()).max(layout.deadline()).0, length)
-        });
-        let times = about.parameters.iter().zip(node.parameters.get(start..).unwrap_or_default());
+        let Configuration { values, layout, .. } = &*node.configuration;
+        let sharding = layout.as_ref().map(|layout| &layout.settings);
+        let own = sharding.map(|settings| settings.pause.max(settings.linger).max(settings.deadline).0);
+        let times = about.parameters.iter().zip(values);
         let times = times.filter(|(parameter, _)| parameter.is_timeout());
-        times.map(|(_, value)| *value).chain([own])
+        times.map(|(_, value)| *value).chain(own)
     });
     Span::from_s(1).max(Span(times.max().unwrap_or(0).saturating_mul(5)))
 }

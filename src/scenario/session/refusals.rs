@@ -1,14 +1,12 @@
 //! The changes to the cluster's nodes or shards that were refused.
 
+use netsplit_protocols::sharded;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::EventId;
 use netsplit_sim::trace::EventKind;
 
-use super::Session;
+use super::PlayedRun;
 use crate::model::StepAction;
-
-/// The names of the notes of a controller and of a Raft leader.
-const REFUSED: [&str; 2] = ["refused a change", "refused a command"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Refusal {
@@ -18,14 +16,17 @@ pub struct Refusal {
     pub reason: &'static str,
 }
 
-impl Session {
+impl PlayedRun {
     /// The refused steps so far, latest first.
     pub fn refusals(&self) -> impl Iterator<Item = Refusal> {
         let (cluster, notes) = (self.cluster(), &self.about().notes);
+        let refused = [Some(sharded::Note::Refused.name()), self.runner.built.entry.refusal_note];
         let refusal = move |(id, reason): (EventId, &'static str)| {
             let event = cluster.trace().get(id.index())?;
             let step = match event.kind {
-                EventKind::Noted { note, .. } if REFUSED.contains(&notes.get(usize::from(note))?.name) => {
+                EventKind::Noted { note, .. }
+                    if refused.contains(&Some(notes.get(usize::from(note))?.name)) =>
+                {
                     self.step_of_event(event.cause).filter(|_| !cluster.was_offered_again(event.cause, id))?
                 }
                 // Without a controller, the simulator refuses the change itself.

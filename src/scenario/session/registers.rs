@@ -8,9 +8,9 @@ use netsplit_sim::action::Action;
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
-use super::{CheckResults, Session, texts};
+use super::{CheckResults, PlayedRun, texts};
 
-impl Session {
+impl PlayedRun {
     /// Whether every write so far replaces the key's value, and the next one will too.
     pub fn has_registers(&self) -> bool {
         self.no_registers_since().is_none()
@@ -25,17 +25,17 @@ impl Session {
     /// The first time at which a write had another effect on some node. Changing the setting back doesn't help, because the
     /// history still has those operations.
     pub(super) fn no_registers_since(&self) -> Option<Time> {
-        let (built, script_state) = (&self.runner.built, &self.runner.script_state);
+        let built = &self.runner.built;
         let first_call =
             self.runner.cluster.history().operations.first().map_or(Time::MAX, |first| first.invoked);
-        let mut since = (!built.entry.has_registers(&built.parameters)).then_some(Time::ZERO);
+        let mut since = (!(built.entry.has_registers)(&built.configuration)).then_some(Time::ZERO);
         for timed in &built.script[..self.runner.applied] {
-            let Action::Configure(only, words) = &timed.action else { continue };
+            let Action::Configure(only, configuration) = &timed.action else { continue };
             if only.is_none() && timed.at <= first_call {
                 // No operation has met the earlier settings.
                 since = None;
             }
-            if !built.entry.has_registers(&script_state.split_parameters(words).1) {
+            if !(built.entry.has_registers)(configuration) {
                 since.get_or_insert(timed.at);
             }
         }

@@ -3,7 +3,7 @@
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::time::Time;
 
-use super::Session;
+use super::PlayedRun;
 
 /// A copy of a session's run. It is valid until the session's scenario changes.
 #[derive(Clone)]
@@ -13,13 +13,13 @@ pub struct Replay {
     applied: usize,
 }
 
-impl Session {
+impl PlayedRun {
     /// A copy of the run as it was some time before this instant, or at its start.
     pub fn replay_from(&self, at: Time) -> Replay {
         self.replay_before(at, usize::MAX)
     }
 
-    /// Like [`Session::replay_from`], and also before the event with this index.
+    /// Like [`Self::replay_from`], and also before the event with this index.
     pub(super) fn replay_before(&self, at: Time, event: usize) -> Replay {
         let mut cluster = self.runner.cluster.clone();
         let applied = self.checkpoints.before(&mut cluster, at, event);

@@ -9,7 +9,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::NodeId;
 
-use super::Session;
+use super::PlayedRun;
 use super::runner::Runner;
 use crate::Scenario;
 use crate::build::TimedAction;
@@ -93,7 +93,7 @@ impl Runner {
     }
 }
 
-impl Session {
+impl PlayedRun {
     /// The scenario as it has been played, for display. Applied steps name real nodes instead of roles, and a skipped step
     /// is [`Action::Skip`]. Steps that are still to come keep the roles that aren't known yet.
     pub fn played_scenario(&self) -> Cow<'_, Scenario> {
@@ -111,11 +111,6 @@ impl Session {
             }
         }
         played
-    }
-
-    /// How many steps with roles have been applied or skipped. [`Session::played_scenario`] changes with it.
-    pub fn resolved_count(&self) -> usize {
-        self.runner.resolved.len()
     }
 
     /// The steps so far that were skipped, for example because they name the leader and there was none.

@@ -1,4 +1,4 @@
-//! Saves and restores sessions, converts them to and from links, and sets bookmarks.
+//! Saves and restores sessions, and converts them to and from links.
 
 use std::cell::OnceCell;
 
@@ -7,9 +7,7 @@ use netsplit_sim::time::Time;
 use super::Session;
 use super::storage::Links;
 use crate::link::{self, SharedRun};
-use crate::model::limits;
-use crate::model::{Bookmark, Locks};
-use crate::problem::texts;
+use crate::model::Locks;
 use crate::session::undo::UndoHistory;
 use crate::{Problem, Scenario};
 
@@ -84,33 +82,5 @@ impl Session {
         session.horizon = kept.horizon;
         session.seek(kept.goal, 0);
         Ok(session)
-    }
-
-    /// Sets the bookmark at this instant; an empty caption removes it. Undoable, and no part of the run.
-    pub fn bookmark(&mut self, at: Time, caption: &str) -> Result<(), Problem> {
-        let caption: String = caption.trim().to_owned();
-        let length = caption.chars().count();
-        if length > limits::CAPTION {
-            return Err(Problem::general(texts::long_caption(limits::CAPTION, length)));
-        }
-        let mut bookmarks = self.runner.scenario.bookmarks.clone();
-        let place = bookmarks.partition_point(|bookmark| bookmark.at < at);
-        let here = bookmarks.get(place).is_some_and(|bookmark| bookmark.at == at);
-        match (here, caption.is_empty()) {
-            (true, true) => {
-                bookmarks.remove(place);
-            }
-            (true, false) => bookmarks[place].caption = caption,
-            (false, true) => return Ok(()),
-            (false, false) if bookmarks.len() >= limits::BOOKMARKS => {
-                return Err(Problem::general(texts::too_many_bookmarks(limits::BOOKMARKS)));
-            }
-            (false, false) => bookmarks.insert(place, Bookmark { at, caption }),
-        }
-        if bookmarks != self.runner.scenario.bookmarks {
-            let old = std::mem::replace(&mut self.runner.scenario.bookmarks, bookmarks);
-            self.changes.marked(old);
-        }
-        Ok(())
     }
 }

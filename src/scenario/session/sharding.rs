@@ -1,20 +1,18 @@
-//! Reads and changes the sharding of a session.
+//! Reads the sharding of a run.
 
-use netsplit_protocols::partitioning::Layout;
+use netsplit_protocols::partitioning::Partitioned;
 use netsplit_sim::frame::Frame;
+use netsplit_sim::layout::Layout;
 use netsplit_sim::protocol::Parameter;
 use netsplit_sim::time::Time;
 
-use super::Session;
-use crate::Problem;
+use super::PlayedRun;
 use crate::build::sharding;
 use crate::metrics::sharding::{Balance, Sharding, Sources};
-use crate::model::{ParameterValue, Parameters, StepAction};
-use crate::problem::texts;
 
-impl Session {
+impl PlayedRun {
     /// The sharding with its current parameters; `None` if every node holds all data. Membership and split points are the
-    /// initial ones; [`Session::sharding`] has the current ones.
+    /// initial ones; [`Self::sharding`] has the current ones.
     pub fn layout(&self) -> Option<Layout> {
         self.runner.script_state.layout().cloned()
     }
@@ -37,37 +35,16 @@ impl Session {
         sharding::parameters(layout.partitioner()).into_iter().zip(sharding::values(&layout)).collect()
     }
 
-    /// Changes a parameter of the sharding now, and writes that into the script. Moves of one gesture share a
-    /// `group`.
-    pub fn configure_partitioning(
-        &mut self,
-        id: &str,
-        value: u64,
-        group: Option<u64>,
-    ) -> Result<(), Problem> {
-        self.finish_instant();
-        let known = self.partitioning();
-        let Some((parameter, _)) = known.iter().find(|(parameter, _)| parameter.id == id) else {
-            return Err(Problem::general(texts::no_sharding_parameter(format_args!("{id:?}"))));
-        };
-        let value = ParameterValue::from_value(&parameter.range, value);
-        let partitioning = Parameters::from([(id.to_owned(), value)]);
-        self.add_step(
-            StepAction::Configure { node: None, parameters: Parameters::new(), partitioning },
-            group,
-        )
-    }
-
     /// The metrics of the shards; `None` if every node holds all data.
     pub fn sharding(&self) -> Option<Sharding> {
-        self.runner.built.layout.as_ref()?;
+        self.runner.built.layout()?;
         let mut frame = Frame::default();
         self.runner.cluster.frame(&mut frame);
         self.sharding_in(&frame)
     }
 
-    /// For an instant at which [`Session::frame`] has already been called.
-    pub fn sharding_in(&self, frame: &Frame) -> Option<Sharding> {
+    /// For an instant at which [`Self::frame`] has already been called.
+    pub(super) fn sharding_in(&self, frame: &Frame) -> Option<Sharding> {
         self.with_sources(frame, |sources| sources.sharding())
     }
 
@@ -84,7 +61,7 @@ impl Session {
     }
 
     fn with_sources<T>(&self, frame: &Frame, tell: impl FnOnce(Sources<'_>) -> Option<T>) -> Option<T> {
-        self.runner.built.layout.as_ref()?;
+        self.runner.built.layout()?;
         let script_state = &self.runner.script_state;
         let contract = |members: u16| self.contract_of(script_state.parameters_by_node(), members);
         let sources = Sources {

@@ -1,26 +1,19 @@
-//! Adds script steps to a session, and describes the steps played so far, including those that had no effect.
+//! Describes the steps played so far, including those that had no effect.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::EventId;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::trace::EventKind;
 
-use super::Session;
-use crate::Problem;
+use super::PlayedRun;
 use crate::build::TimedAction;
 use crate::describe::{self, Phrasing};
 use crate::model::StepAction;
 
-impl Session {
+impl PlayedRun {
     /// Including actions that are still to come.
     pub(crate) fn script(&self) -> &[TimedAction] {
         &self.runner.built.script
-    }
-
-    /// Puts a step into the script now, and does it. After an error nothing has changed.
-    pub fn do_step(&mut self, step: StepAction) -> Result<(), Problem> {
-        self.finish_instant();
-        self.add_step(step, None)
     }
 
     /// The index in the scenario's script of the step behind an [`EventKind::Acted`].

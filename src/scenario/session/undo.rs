@@ -8,7 +8,7 @@ use crate::model::{Bookmark, Step};
 
 /// One unit of undo.
 #[derive(Clone, Debug)]
-pub(crate) struct Change {
+pub(super) struct Change {
     what: Difference,
     /// Moves of one gesture share a number.
     group: Option<u64>,
@@ -28,7 +28,7 @@ enum Difference {
 
 /// Where the run begins to differ.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Affects {
+pub(super) enum Affects {
     All,
     /// From this step, at this time.
     From(usize, Time),
@@ -37,7 +37,7 @@ pub(crate) enum Affects {
 
 impl Affects {
     /// Where the runs of two scenarios begin to differ.
-    pub(crate) fn between(old: &Scenario, new: &Scenario) -> Self {
+    pub(super) fn between(old: &Scenario, new: &Scenario) -> Self {
         let unscripted = |scenario: &Scenario| Scenario { script: Vec::new(), ..scenario.clone() };
         if unscripted(old) != unscripted(new) {
             return Self::All;
@@ -48,14 +48,15 @@ impl Affects {
     }
 }
 
+/// The edits of a session that can be undone and redone.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct UndoHistory {
+pub struct UndoHistory {
     done: Vec<Change>,
     undone: Vec<Change>,
     /// How many changes were ever made.
     made: u64,
     /// How often anything changed, undo and redo included.
-    touched: u64,
+    revision: u64,
 }
 
 /// The most steps and endpoints that the changes remember in all; about ten megabytes.
@@ -116,8 +117,8 @@ fn first(steps: &[(usize, Step)]) -> Affects {
 }
 
 impl UndoHistory {
-    pub(crate) fn added(&mut self, index: usize, step: Step, group: Option<u64>) {
-        self.touched += 1;
+    pub(super) fn added(&mut self, index: usize, step: Step, group: Option<u64>) {
+        self.revision += 1;
         if let Some(Change { what: Difference::Added(steps), group: Some(last) }) = self.done.last_mut()
             && group == Some(*last)
             && self.undone.is_empty()
@@ -128,20 +129,20 @@ impl UndoHistory {
         }
     }
 
-    pub(crate) fn added_all(&mut self, steps: Vec<(usize, Step)>) {
+    pub(super) fn added_all(&mut self, steps: Vec<(usize, Step)>) {
         self.push(Difference::Added(steps), None);
     }
 
-    pub(crate) fn cut_off(&mut self, index: usize, steps: Vec<Step>) {
+    pub(super) fn cut_off(&mut self, index: usize, steps: Vec<Step>) {
         self.push(Difference::CutOff(index, steps), None);
     }
 
-    pub(crate) fn marked(&mut self, old: Vec<Bookmark>) {
+    pub(super) fn marked(&mut self, old: Vec<Bookmark>) {
         self.push(Difference::Marked(old), None);
     }
 
-    pub(crate) fn replaced(&mut self, old: Scenario, group: Option<u64>) {
-        self.touched += 1;
+    pub(super) fn replaced(&mut self, old: Scenario, group: Option<u64>) {
+        self.revision += 1;
         if let Some(Change { what: Difference::Replaced(_), group: Some(last) }) = self.done.last()
             && group == Some(*last)
             && self.undone.is_empty()
@@ -155,7 +156,7 @@ impl UndoHistory {
     fn push(&mut self, what: Difference, group: Option<u64>) {
         self.undone.clear();
         self.made += 1;
-        self.touched += 1;
+        self.revision += 1;
         self.done.push(Change { what, group });
         let weight = |changes: &[Change]| changes.iter().map(|change| change.what.weight()).sum::<usize>();
         while self.done.len() > 1 && (self.done.len() > limits::UNDO || weight(&self.done) > WEIGHT) {
@@ -163,18 +164,18 @@ impl UndoHistory {
         }
     }
 
-    /// How many changes were ever made, undone ones included.
-    pub(crate) fn made(&self) -> u64 {
+    /// How many units of undo were ever made, including undone ones. The moves of one gesture count once.
+    pub fn made(&self) -> u64 {
         self.made
     }
 
-    /// Grows with every change, undo and redo, and with every move of a gesture.
-    pub(crate) fn touched(&self) -> u64 {
-        self.touched
+    /// Increases with every change, undo and redo, so that a cached copy can detect that it is out of date.
+    pub fn revision(&self) -> u64 {
+        self.revision
     }
 
     /// The scenarios that undo and redo lead to, at most `most` steps away, nearest first.
-    pub(crate) fn around(&self, scenario: &Scenario, most: usize) -> [Vec<Scenario>; 2] {
+    pub(super) fn around(&self, scenario: &Scenario, most: usize) -> [Vec<Scenario>; 2] {
         [(&self.done, true), (&self.undone, false)].map(|(changes, undo)| {
             let mut scenario = scenario.clone();
             let one = |change: &Change| {
@@ -186,29 +187,29 @@ impl UndoHistory {
     }
 
     /// The reverse of [`UndoHistory::around`].
-    pub(crate) fn leading_to([past, future]: [Vec<Scenario>; 2]) -> Self {
+    pub(super) fn leading_to([past, future]: [Vec<Scenario>; 2]) -> Self {
         let change = |other| Change { what: Difference::Replaced(Box::new(other)), group: None };
         let changes = |others: Vec<Scenario>| others.into_iter().rev().map(change).collect::<Vec<_>>();
         let (done, undone) = (changes(past), changes(future));
-        Self { made: (done.len() + undone.len()) as u64, touched: 0, done, undone }
+        Self { made: (done.len() + undone.len()) as u64, revision: 0, done, undone }
     }
 
     /// How many changes can be undone, and redone.
-    pub(crate) fn count(&self) -> [u64; 2] {
+    pub(super) fn count(&self) -> [u64; 2] {
         [self.done.len() as u64, self.undone.len() as u64]
     }
 
-    pub(crate) fn can_undo(&self) -> bool {
+    pub fn can_undo(&self) -> bool {
         !self.done.is_empty()
     }
 
-    pub(crate) fn can_redo(&self) -> bool {
+    pub fn can_redo(&self) -> bool {
         !self.undone.is_empty()
     }
 
-    pub(crate) fn undo(&mut self, scenario: &mut Scenario) -> Option<Affects> {
+    pub(super) fn undo(&mut self, scenario: &mut Scenario) -> Option<Affects> {
         let mut change = self.done.pop()?;
-        self.touched += 1;
+        self.revision += 1;
         let affects = change.what.apply(scenario, true);
         // A later move of the same gesture starts a unit of its own.
         change.group = None;
@@ -216,9 +217,9 @@ impl UndoHistory {
         Some(affects)
     }
 
-    pub(crate) fn redo(&mut self, scenario: &mut Scenario) -> Option<Affects> {
+    pub(super) fn redo(&mut self, scenario: &mut Scenario) -> Option<Affects> {
         let mut change = self.undone.pop()?;
-        self.touched += 1;
+        self.revision += 1;
         let affects = change.what.apply(scenario, false);
         self.done.push(change);
         Some(affects)

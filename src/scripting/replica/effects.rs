@@ -14,6 +14,7 @@ use serde_json::Value as Json;
 use super::{Scripted, Timer};
 use crate::disk::Entry;
 use crate::message::Message;
+use crate::texts::Refusal;
 use crate::wire::Effect;
 use crate::{numbers, printable, program, texts};
 
@@ -113,8 +114,8 @@ impl Scripted {
         let op = self.program.disguise.op(effect.id);
         let operation = op.and_then(|op| history.operations.get(op.index())).ok_or(texts::INVALID_EFFECT)?;
         let answer = match (effect.how.as_str(), operation.call, &effect.result) {
-            ("refuse", ..) => Answer::Refused(texts::REFUSED),
-            ("give-up", ..) => Answer::Unknown(texts::GAVE_UP),
+            ("refuse", ..) => Answer::Refused(Refusal::Refused.reason()),
+            ("give-up", ..) => Answer::Unknown(Refusal::GaveUp.reason()),
             ("redirect", ..) => Answer::Moved(self.program.node(&effect.to).ok_or(texts::INVALID_EFFECT)?),
             ("reply", Call::Read { .. }, Json::Null) => Answer::Read(None),
             ("reply", Call::Read { key }, result) => {

@@ -5,15 +5,17 @@ mod view;
 
 use std::rc::Rc;
 
-use netsplit_protocols::scripted;
+use netsplit_protocols::scripted::{self, Settings, TimerKind};
 use netsplit_scenario::describe;
 use netsplit_sim::collections::ordered::OrderedMap;
-use netsplit_sim::frame::{Inspection, ReplicaView};
+use netsplit_sim::frame::ReplicaView;
 use netsplit_sim::history::{Call, CallKind};
-use netsplit_sim::ids::{Key, NodeId, OpId, Value};
-use netsplit_sim::observe::caption::{Caption, Lane};
+use netsplit_sim::ids::{Key, NodeId, OpId};
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Context, HandlerError, Label, Protocol, Request, TimerId};
+use netsplit_sim::protocol::{
+    Answer, Context, Described, Drawing, HandlerError, Kind, Listed, Name, Never, Order, Place, Protocol,
+    Request, TimerId,
+};
 use serde_json::{Value as Json, json};
 
 use crate::budget::Budget;
@@ -22,7 +24,7 @@ use crate::instance::Instance;
 use crate::journal::{self, Cause};
 use crate::message::Message;
 use crate::program::{Program, node_id};
-use crate::texts;
+use crate::texts::Refusal;
 use crate::wire::{Output, ScriptError};
 
 const ERROR_CHARACTERS: usize = 500;
@@ -51,6 +53,14 @@ pub(crate) struct Scripted {
 pub(crate) struct Timer {
     number: u64,
     is_timeout: bool,
+}
+
+impl Described for Timer {
+    const KINDS: &'static [Kind] = TimerKind::KINDS;
+
+    fn kind(&self) -> u8 {
+        if self.is_timeout { TimerKind::Timeout } else { TimerKind::Timer }.kind()
+    }
 }
 
 impl Scripted {
@@ -97,16 +107,20 @@ impl Scripted {
 }
 
 impl Protocol for Scripted {
+    type Settings = Settings;
     type Message = Message;
     type Timer = Timer;
-    type Stable = Disk;
+    type Note = Never;
+    /// The shard to move.
+    type Command = Listed;
+    type Disk = Disk;
 
-    fn about() -> About {
-        scripted::about()
-    }
+    const NAME: Name = scripted::NAME;
+    const DRAWING: Drawing<Self> =
+        Drawing { inspect: Self::fill_inspection, lane: Self::lane, ..Drawing::NONE };
 
     /// This doesn't run the script, because the simulator also calls it for every view of a crashed node.
-    fn boot(me: NodeId, _nodes: u16, _parameters: &[u64], disk: Disk) -> Self {
+    fn boot(me: NodeId, _nodes: u16, _settings: &Settings, disk: Disk) -> Self {
         let program = disk.program.clone().expect("every disk starts with the program");
         Self {
             me,
@@ -123,7 +137,7 @@ impl Protocol for Scripted {
         }
     }
 
-    fn stable(&mut self) -> &mut Disk {
+    fn disk(&mut self) -> &mut Disk {
         &mut self.disk
     }
 
@@ -136,7 +150,7 @@ impl Protocol for Scripted {
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
         if !self.serves.contains(&request.call.kind()) {
-            return context.reply(request, Answer::Refused(texts::NO_HANDLER));
+            return context.reply(request, Answer::Refused(Refusal::NoHandler.reason()));
         }
         let disguise = self.program.disguise;
         let mut input = json!({
@@ -174,41 +188,15 @@ impl Protocol for Scripted {
         self.turn(json!({ "type": "timer", "timer": timer.number }), cause, context);
     }
 
-    /// The parameters only say which guarantees to check.
-    fn on_configure(&mut self, _parameters: &[u64], _context: &mut Context<'_, Self>) {}
-
-    fn on_command(&mut self, shard: u8, target: Option<NodeId>, context: &mut Context<'_, Self>) {
-        let Some(to) = target else { return };
+    /// The settings only say which guarantees to check, so the script doesn't get them.
+    fn on_order(&mut self, order: Order<'_, Self>, context: &mut Context<'_, Self>) {
+        let Order::Command(Listed(shard), Some(to)) = order else { return };
         let input = json!({ "type": "move", "shard": shard, "to": node_id(to) });
         self.turn(input, Cause::Move { shard, to }, context);
     }
 
-    fn forge(message: &mut Message, value: Value) {
-        message.forge(value);
-    }
-
-    fn label(message: &Message) -> Label {
-        message.label()
-    }
-
-    fn caption(message: &Message) -> Option<Caption> {
-        Some(message.caption())
-    }
-
-    fn lane(&self, _key: Key) -> Lane {
-        self.labelled_lane()
-    }
-
-    fn timer_label(timer: Timer) -> u8 {
-        timer.is_timeout.into()
-    }
-
     fn view(&self, view: &mut ReplicaView) {
         self.fill_view(view);
-    }
-
-    fn inspect(&self, inspection: &mut Inspection) {
-        self.fill_inspection(inspection);
     }
 
     /// A script that moves shards doesn't say which keys a node owns, so a node counts for the keys that it stores.
@@ -217,8 +205,8 @@ impl Protocol for Scripted {
     }
 
     /// Only the script knows which writes its state reflects, so the simulator never declares one lost.
-    fn keeps(&self, _written: &Written) -> bool {
-        true
+    fn keeps(&self, _written: &Written, place: Place) -> bool {
+        place == Place::Disk
     }
 
     fn footprint(&self) -> usize {

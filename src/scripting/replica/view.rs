@@ -2,6 +2,7 @@
 
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{Inspection, ReplicaView, TableView};
+use netsplit_sim::ids::Key;
 use netsplit_sim::observe::caption::{Caption, Lane, Topic};
 
 use super::Scripted;
@@ -20,7 +21,7 @@ impl Scripted {
         view.keys.put_in_order_by_key(|held| held.key);
     }
 
-    pub(super) fn labelled_lane(&self) -> Lane {
+    pub(super) fn lane(&self, _key: Key) -> Lane {
         let caption = (!self.label.is_empty()).then(|| Caption::word(Topic::Plain, &self.label));
         Lane { caption, ..Lane::default() }
     }

@@ -1,5 +1,7 @@
 //! Applies an [`Action`] to a running cluster.
 
+use std::rc::Rc;
+
 use super::Cluster;
 use super::messages::{Flight, Stage};
 use crate::action::Action;
@@ -8,6 +10,7 @@ use crate::ids::{Endpoint, EventId, MessageId, NodeId, SiteId};
 use crate::node::{Clock, Work};
 use crate::observe::activity::ActivityKind;
 use crate::observe::lost_writes::LossKind;
+use crate::protocol::Configuration;
 use crate::protocol::Effects;
 use crate::queue::Due;
 use crate::replicas::Task;
@@ -126,7 +129,7 @@ impl Cluster {
                 client.generation += 1;
                 self.schedule_first_tick(*id);
             }
-            Action::Configure(node, parameters) => self.configure(*node, parameters, cause),
+            Action::Configure(node, configuration) => self.configure(*node, configuration, cause),
             Action::Skip => {}
         }
     }
@@ -165,7 +168,7 @@ impl Cluster {
         let step_ns = ahead_ns.saturating_sub(node.clock.ahead(since));
         node.clock = Clock { since, ahead_ns, drift_ppm };
         node.monotonic_clock = Clock { ahead_ns: node.monotonic_clock.ahead(since), ..node.clock };
-        if step_ns != 0 && self.state.replicas.has_wall_clock_timers(id) {
+        if step_ns != 0 && node.runs && self.state.view(id).has_wall_clock_timers {
             self.move_timers(id, step_ns);
         }
     }
@@ -235,15 +238,17 @@ impl Cluster {
         waiting.filter_map(|work| if let Work::Command { cause, .. } = work { Some(*cause) } else { None })
     }
 
-    fn configure(&mut self, only: Option<NodeId>, parameters: &[u64], cause: EventId) {
+    fn configure(&mut self, only: Option<NodeId>, configuration: &Configuration, cause: EventId) {
+        let configuration = Rc::new(configuration.clone());
         for n in 0..self.state.nodes.len() {
             let id = NodeId(n as u16);
             if only.is_some_and(|only| only != id) {
                 continue;
             }
             self.touch(id);
+            self.state.replicas.configure(id, &configuration);
             let node = &mut self.state.nodes[n];
-            node.parameters = parameters.to_vec();
+            node.configuration = Rc::clone(&configuration);
             if node.runs && !self.state.membership.roster.absent.contains(id) {
                 node.line.push_back(Work::Configuration { cause });
                 self.serve(id);

@@ -11,10 +11,10 @@ use crate::frame::ReplicaView;
 use crate::history::Call;
 use crate::ids::{EventId, Key, NodeId};
 use crate::protocol::{Answer, Ask, Request, SessionToken, Token};
-use crate::reasons;
+use crate::reasons::Reason;
 use crate::replicas::Task;
 
-const FULL: Answer = Answer::Refused(reasons::NODE_FULL);
+const FULL: Answer = Answer::Refused(Reason::NodeFull);
 
 impl Cluster {
     /// Lets a replica handle a client's request, if there is room for it.
@@ -66,7 +66,7 @@ impl Cluster {
                 continue;
             }
             view.keys.clear();
-            self.state.replicas.view(other, &node.parameters, 0, &mut view);
+            self.state.replicas.view(other, 0, &mut view);
             if view.keys.iter().any(|held| held.key == key) {
                 return true;
             }

@@ -14,7 +14,7 @@ use crate::ids::{ClientId, Endpoint, EventId, NodeId, OpId, Value, Version};
 use crate::observe::activity::SentBatch;
 use crate::protocol::{Answer, Ask, Ballot, Label, Request, Token, Told, Weighed};
 use crate::queue::Due;
-use crate::reasons;
+use crate::reasons::Reason;
 use crate::setup::Pace;
 use crate::time::Span;
 use crate::trace::{EventKind, REQUEST};
@@ -89,7 +89,7 @@ impl Cluster {
             return self.returned(event, id, op, outcome, version);
         }
         if !is_sent {
-            return self.returned(invoked_event, id, op, Outcome::Refused(reasons::BREAKER_OPEN), None);
+            return self.returned(invoked_event, id, op, Outcome::Refused(Reason::BreakerOpen), None);
         }
         self.recheck_nodes(invoked_event, id, Some(call));
         let client = &mut self.state.clients[id.index()];
@@ -213,9 +213,8 @@ impl Cluster {
             token: waiting.token.as_deref(),
             answers: &waiting.answers,
             nodes: self.state.nodes.len() as u16,
-            parameters: &self.state.nodes[first.index()].parameters,
         };
-        match self.state.replicas.weigh(&ballot)? {
+        match self.state.replicas.weigh(first, &ballot)? {
             Weighed::Answer(answer) => Some(answer),
             Weighed::AskAgain(token) => {
                 waiting.token = Some(token);
@@ -248,7 +247,7 @@ impl Cluster {
             }
         } else {
             let invoked = self.history.operations[op.index()].invoked_event;
-            self.returned(invoked, id, op, Outcome::Unknown(reasons::CLIENT_TIMEOUT), None);
+            self.returned(invoked, id, op, Outcome::Unknown(Reason::ClientTimeout), None);
         }
     }
 
@@ -421,13 +420,13 @@ impl Cluster {
             query,
             Vec::new(),
             0,
-            Outcome::Unknown(reasons::CLIENT_TIMEOUT),
+            Outcome::Unknown(Reason::ClientTimeout),
         );
     }
 
     pub(super) fn told(&mut self, cause: EventId, told: Told) {
         let Told { query, client, answers, shards } = told;
-        self.finish_query(cause, client, query, answers, shards, Outcome::Unknown(reasons::SHARD_TIMEOUT));
+        self.finish_query(cause, client, query, answers, shards, Outcome::Unknown(Reason::ShardTimeout));
     }
 
     /// Completes a multi-key query. The parts without a response get the outcome `rest`.

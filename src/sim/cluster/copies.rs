@@ -33,8 +33,7 @@ impl Cluster {
 
     /// Like [`Self::has_logged`], but a node that is down is judged by its disk. That copies the disk, so it is slow.
     pub fn has_stored(&self, node: NodeId, op: OpId) -> bool {
-        let parameters = &self.state.nodes[node.index()].parameters;
-        self.exactly(op).is_some_and(|written| self.state.replicas.keeps_on_disk(node, parameters, &written))
+        self.exactly(op).is_some_and(|written| self.state.replicas.keeps_on_disk(node, &written))
     }
 
     /// A replica also counts a newer version as keeping a write, so this has a version and a dot that none has reached.

@@ -69,12 +69,12 @@ impl Cluster {
     /// One node's part of a [`crate::frame::Frame`].
     pub fn view(&self, node: NodeId) -> ReplicaView {
         let mut view = ReplicaView::default();
-        self.state.replicas.view(node, &self.state.nodes[node.index()].parameters, 0, &mut view);
+        self.state.replicas.view(node, 0, &mut view);
         self.state.leave_out_absent(node, &mut view);
         view
     }
 
     pub fn lane(&self, node: NodeId, key: Key) -> Lane {
-        self.state.replicas.lane(node, &self.state.nodes[node.index()].parameters, key)
+        self.state.replicas.lane(node, key)
     }
 }

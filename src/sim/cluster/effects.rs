@@ -79,6 +79,9 @@ impl Cluster {
             let event = if notes == 0 { cause } else { EventId(before + notes as u32 - 1) };
             self.reasons.push((event, reason));
         }
+        if take(&mut self.effects.aborted_slow_join) {
+            self.state.membership.last_slow_join = Some(EventId(before));
+        }
     }
 
     pub(super) fn flush(&mut self, id: NodeId) {
@@ -222,9 +225,9 @@ impl Cluster {
     /// newest version anywhere, with the last node as its writer to win the tie.
     fn forged_version(&self, key: Key) -> Version {
         let (mut view, mut counter) = (ReplicaView::default(), 0);
-        for (id, node) in (0..).map(NodeId).zip(&self.state.nodes) {
+        for id in (0..self.state.nodes.len() as u16).map(NodeId) {
             view.keys.clear();
-            self.state.replicas.view(id, &node.parameters, 0, &mut view);
+            self.state.replicas.view(id, 0, &mut view);
             counter = view
                 .keys
                 .iter()

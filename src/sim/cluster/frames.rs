@@ -1,6 +1,7 @@
 //! Builds the frames and inspections that show a running cluster to a viewer.
 
 use std::mem::take;
+use std::rc::Rc;
 
 use super::messages::{Payload, Stage};
 use super::{Cluster, State};
@@ -49,7 +50,7 @@ impl Cluster {
     /// A node's state for the inspector. For a crashed node, that is the state on its disk.
     pub fn inspect(&self, node: NodeId) -> Inspection {
         let mut inspection = Inspection::default();
-        self.state.replicas.inspect(node, &self.state.nodes[node.index()].parameters, &mut inspection);
+        self.state.replicas.inspect(node, &mut inspection);
         inspection.add_summary(self.view(node).summary);
         inspection
     }
@@ -62,6 +63,13 @@ impl Cluster {
 }
 
 impl State {
+    /// A node's view, without its [`ReplicaView::foreign_keys`].
+    pub(super) fn view(&self, node: NodeId) -> ReplicaView {
+        let mut view = ReplicaView::default();
+        self.replicas.view(node, 0, &mut view);
+        view
+    }
+
     pub(super) fn footprint(&self) -> usize {
         self.replicas.footprint()
             + self.network.footprint()
@@ -82,12 +90,11 @@ impl State {
             let id = NodeId(n as u16);
             // Most replicas haven't changed since the last frame.
             let known = frame.nodes.get_mut(n).filter(|known| known.stamp.is(node.stamp));
-            let known = known.map(|known| (take(&mut known.parameters), take(&mut known.replica)));
-            let (parameters, replica) = known.unwrap_or_else(|| {
+            let replica = known.map(|known| take(&mut known.replica)).unwrap_or_else(|| {
                 let mut replica = ReplicaView::default();
-                self.replicas.view(id, &node.parameters, self.keys, &mut replica);
+                self.replicas.view(id, self.keys, &mut replica);
                 self.leave_out_absent(id, &mut replica);
-                (node.parameters.clone(), replica)
+                replica
             });
             let seen = NodeFrame {
                 id,
@@ -104,7 +111,7 @@ impl State {
                 } else {
                     (node.worked.as_ms() / self.now.as_ms()).min(1.0)
                 },
-                parameters,
+                configuration: Rc::clone(&node.configuration),
                 replica,
                 stamp: node.stamp,
             };

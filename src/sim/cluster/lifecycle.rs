@@ -12,7 +12,7 @@ impl Cluster {
     pub(super) fn start(&mut self, id: NodeId, cause: EventId) {
         let node = &mut self.state.nodes[id.index()];
         node.runs = true;
-        self.state.replicas.boot(id, &node.parameters);
+        self.state.replicas.boot(id);
         if self.state.is_absent(id) {
             self.touch(id);
         } else {
@@ -29,11 +29,11 @@ impl Cluster {
 
     /// Like a crash, but it isn't recorded as the start of an outage.
     pub(super) fn stop(&mut self, id: NodeId, loses_unsynced: bool, cause: EventId) {
-        let node = &mut self.state.nodes[id.index()];
-        if !node.runs {
+        if !self.state.nodes[id.index()].runs {
             return;
         }
-        self.reasons.extend(self.state.replicas.unfinished(id).map(|reason| (cause, reason)));
+        self.reasons.extend(self.state.view(id).unfinished.map(|reason| (cause, reason)));
+        let node = &mut self.state.nodes[id.index()];
         self.state.replicas.crash(id, loses_unsynced);
         node.runs = false;
         node.paused = false;

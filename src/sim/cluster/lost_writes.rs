@@ -12,7 +12,7 @@ impl Cluster {
     pub fn lacks(&self, node: NodeId) -> Vec<OpId> {
         let mut writes =
             self.history.operations.iter().filter_map(|one| self.acknowledged_write(one.id)).collect();
-        self.state.replicas.remove_stored(node, &self.state.nodes[node.index()].parameters, &mut writes);
+        self.state.replicas.remove_stored(node, &mut writes);
         writes.iter().map(|written| written.op).collect()
     }
 
@@ -113,7 +113,7 @@ impl Cluster {
                     return;
                 }
                 if of.runs == runs && !self.state.is_absent(node) {
-                    self.state.replicas.remove_stored(node, &of.parameters, writes);
+                    self.state.replicas.remove_stored(node, writes);
                 }
             }
         }

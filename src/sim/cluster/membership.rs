@@ -31,6 +31,8 @@ pub(super) struct Membership {
     departed: Vec<(NodeId, Time)>,
     /// The unfinished changes, with the actions that asked for them.
     changes: Vec<(MemberChange, EventId)>,
+    /// When a leader last aborted a join because the newcomer was too slow.
+    pub(super) last_slow_join: Option<EventId>,
 }
 
 impl Membership {
@@ -43,7 +45,8 @@ impl Membership {
         };
         let spares = (0..).map(NodeId).zip(&setup.nodes).filter(|(id, node)| node.spare && starts_later(*id));
         let roster = Roster { absent: spares.map(|(id, _)| id).collect(), added: Nodes::default() };
-        Self { joining, roster, joined: Vec::new(), departed: Vec::new(), changes: Vec::new() }
+        let (joined, departed, changes) = Default::default();
+        Self { joining, roster, joined, departed, changes, last_slow_join: None }
     }
 
     fn is_left_to_operator(&self) -> bool {
@@ -110,11 +113,10 @@ impl Cluster {
         }
     }
 
-    /// The reasons that any node has given since this node's unfinished join or departure began, newest first.
-    pub fn reasons_during_change(&self, node: NodeId) -> impl Iterator<Item = &'static str> {
-        let change = self.state.membership.changes.iter().find(|(change, _)| change.node == node);
-        let is_later = move |event: EventId| change.is_some_and(|(_, cause)| event > *cause);
-        self.reasons.iter().rev().filter(move |(event, _)| is_later(*event)).map(|(_, reason)| *reason)
+    /// Whether a leader has aborted any node's join as too slow, since this node's unfinished join or departure began.
+    pub fn has_aborted_slow_join(&self, node: NodeId) -> bool {
+        let Membership { changes, last_slow_join, .. } = &self.state.membership;
+        changes.iter().any(|(change, cause)| change.node == node && *last_slow_join > Some(*cause))
     }
 
     pub(super) fn reshape(&mut self, reshape: &Reshape, cause: EventId) {

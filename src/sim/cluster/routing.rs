@@ -8,7 +8,6 @@ use crate::client::failover::{Attempt, FailoverPolicy, Scope};
 use crate::collections::sorting::InOrder;
 use crate::history::{Call, Operation, Outcome, Query, QueryId};
 use crate::ids::{ClientId, EventId, Key, NodeId, OpId};
-use crate::reasons;
 use crate::setup::{ClientSetup, Failover, Setup};
 use crate::sharding::ShardMap;
 
@@ -207,7 +206,7 @@ impl Cluster {
     }
 
     fn learn_from_outcome(&mut self, cause: EventId, id: ClientId, request: Attempt, outcome: Outcome) {
-        if reasons::is_unavailable(outcome) {
+        if outcome.is_unavailable() {
             self.request_failed(cause, id, request);
         } else if let Some(policy) = self.policy(id) {
             policy.served(request);
@@ -217,7 +216,7 @@ impl Cluster {
     /// `asked` is the node to which the client last sent the operation.
     pub(super) fn learn_from_response(&mut self, cause: EventId, op: OpId, asked: NodeId, outcome: Outcome) {
         let Operation { client: id, call, invoked, .. } = self.history.operations[op.index()];
-        if reasons::is_unavailable(outcome) {
+        if outcome.is_unavailable() {
             self.state.clients[id.index()].forget_redirects_to(asked, call);
         }
         // After a retry, the response may belong to any of the attempts.
@@ -230,7 +229,7 @@ impl Cluster {
     pub(super) fn learn_from_query(&mut self, cause: EventId, query: QueryId) {
         let Query { client, node, first, parts, invoked: sent, .. } = self.history.queries[query.0 as usize];
         let parts = &self.history.operations[first.index()..][..parts as usize];
-        let failed = parts.iter().find(|part| reasons::is_unavailable(part.outcome));
+        let failed = parts.iter().find(|part| part.outcome.is_unavailable());
         if let Some(&Operation { call, outcome, .. }) = failed.or(parts.first()) {
             self.learn_from_outcome(
                 cause,

@@ -5,11 +5,13 @@
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::durable::Kept;
-use netsplit_sim::frame::{Inspection, ReplicaView};
+use netsplit_sim::frame::ReplicaView;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, Value, Version};
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request};
+use netsplit_sim::protocol::{
+    Answer, Configuration, Context, Name, Never, Order, Place, Protocol, Reason, Request,
+};
 use netsplit_sim::setup::{ClientSetup, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 
@@ -36,7 +38,7 @@ fn run(crashes: bool) -> Cluster {
         links: Vec::new(),
         keys: 1,
     };
-    let mut cluster = Cluster::new::<Server>(&setup, &[]);
+    let mut cluster = Cluster::new::<Server>(&setup, &Configuration::default());
     cluster.run_until(Time::ZERO + Span::from_s(1), u64::MAX);
     if crashes {
         cluster.act(&Action::Crash(NodeId(0)));
@@ -55,9 +57,15 @@ struct Server {
 }
 
 impl Protocol for Server {
-    type Message = ();
-    type Timer = ();
-    type Stable = Kept<Option<(Value, Version)>>;
+    type Settings = ();
+    type Message = Never;
+    type Timer = Never;
+    type Note = Never;
+    type Command = Never;
+    type Disk = Kept<Option<(Value, Version)>>;
+
+    const NAME: Name =
+        Name { id: "one-server", title: "One server", summary: "One node stores one register.", paper: "" };
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
         let answer = match request.call {
@@ -70,57 +78,28 @@ impl Protocol for Server {
                 context.sync();
                 Answer::Written(version)
             }
-            _ => Answer::Refused("this server only reads and writes"),
+            _ => Answer::Refused(Reason::Own(&"this server only reads and writes")),
         };
         context.reply(request, answer);
     }
 
-    fn boot(_me: NodeId, _nodes: u16, _parameters: &[u64], register: Self::Stable) -> Self {
+    fn boot(_me: NodeId, _nodes: u16, (): &(), register: Self::Disk) -> Self {
         Self { register }
     }
 
-    fn stable(&mut self) -> &mut Self::Stable {
+    fn disk(&mut self) -> &mut Self::Disk {
         &mut self.register
     }
 
-    fn keeps(&self, written: &Written) -> bool {
+    fn keeps(&self, written: &Written, _place: Place) -> bool {
         self.register.get().is_some_and(|(_, version)| version >= written.version)
     }
 
-    fn about() -> About {
-        About {
-            id: "one-server",
-            title: "One server",
-            summary: "One node stores one register.",
-            paper: "",
-            parameters: Vec::new(),
-            messages: Vec::new(),
-            timers: Vec::new(),
-            notes: Vec::new(),
-            commands: Vec::new(),
-            transactions: false,
-        }
-    }
-
-    // One server has no messages, timers or parameters, and this program draws nothing.
-    fn on_message(&mut self, _from: NodeId, (): (), _context: &mut Context<'_, Self>) {}
-    fn on_timer(&mut self, (): (), _context: &mut Context<'_, Self>) {}
-    fn on_configure(&mut self, _parameters: &[u64], _context: &mut Context<'_, Self>) {}
-    fn forge((): &mut (), _value: Value) {}
+    // One server has no messages, timers or settings, and this program draws nothing.
+    fn on_message(&mut self, _from: NodeId, _message: Never, _context: &mut Context<'_, Self>) {}
+    fn on_timer(&mut self, _timer: Never, _context: &mut Context<'_, Self>) {}
+    fn on_order(&mut self, _order: Order<'_, Self>, _context: &mut Context<'_, Self>) {}
     fn view(&self, _view: &mut ReplicaView) {}
-    fn inspect(&self, _inspection: &mut Inspection) {}
-
-    fn label((): &()) -> Label {
-        Label { kind: 0, bytes: 0, op: None, version: None }
-    }
-
-    fn timer_label((): ()) -> u8 {
-        0
-    }
-
-    fn footprint(&self) -> usize {
-        size_of::<Self>()
-    }
 }
 
 #[test]

@@ -64,13 +64,15 @@ pub enum SnapshotStep {
     },
 }
 
-/// The order in which nodes deliver broadcasts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Order {
-    Immediate,
-    Fifo,
-    Causal,
-    Total,
+crate::choices! {
+    /// The order in which nodes deliver broadcasts.
+    #[derive(PartialOrd, Ord)]
+    pub enum Order {
+        Immediate = "immediate" | "immediate",
+        Fifo = "fifo" | "FIFO",
+        Causal = "causal" | "causal",
+        Total = "total" | "total",
+    }
 }
 
 impl Order {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Answer, HandlerError, Label, Protocol, Request, Roster, SessionToken, Token, Told};
+use super::{Answer, Described, HandlerError, Label, Protocol, Request, Roster, SessionToken, Token, Told};
 use crate::history::History;
 use crate::ids::{EventId, Key, NodeId, OpId};
 use crate::observe::lost_writes::Name;
@@ -78,6 +78,7 @@ pub(crate) struct Effects {
     pub(crate) cancelled: Vec<TimerId>,
     pub(crate) synced: bool,
     pub(crate) needs_survey: bool,
+    pub(crate) aborted_slow_join: bool,
     pub(crate) error: Option<Rc<HandlerError>>,
     pub(crate) fates: Fates,
     /// Each with the number of messages that were sent before it.
@@ -134,6 +135,11 @@ impl TimerSlots {
 }
 
 impl Environment<'_> {
+    /// Passes on a note of an inner replica, by its position in the cluster's [`super::About::notes`].
+    pub fn note(&mut self, note: u8) {
+        self.effects.notes.push(note);
+    }
+
     /// Runs a handler of an inner replica, and returns its effects without carrying them out.
     pub fn within<Q: Protocol>(
         &mut self,
@@ -285,15 +291,22 @@ impl<'a, P: Protocol> Context<'a, P> {
         self.environment.has_service_time
     }
 
-    /// Mark this moment in the trace: an index into [`super::About::notes`].
-    pub fn note(&mut self, note: u8) {
-        self.environment.effects.notes.push(note);
+    /// Marks this moment in the trace.
+    pub fn note(&mut self, note: P::Note) {
+        self.environment.effects.notes.push(note.kind());
     }
 
     /// Give a reason for the last note of this handler, or else for its event. Not part of the run hash.
     pub fn explain(&mut self, reason: &'static str) {
         let Effects { notes, reasons, .. } = &mut self.environment.effects;
         reasons.push((notes.len(), reason));
+    }
+
+    /// Like [`Self::explain`], for a leader that aborts a join because the newcomer responds but doesn't catch up. Not available
+    /// inside a shard.
+    pub fn explain_slow_join(&mut self, reason: &'static str) {
+        self.explain(reason);
+        self.environment.effects.aborted_slow_join = true;
     }
 
     /// Go off after a span of time by this node's own clock, unless cancelled or crashed before.

@@ -26,7 +26,7 @@ pub struct MemberChange {
 /// The operator's next step in a [`MemberChange`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NextStep {
-    /// Call [`super::Protocol::on_reshape`] on this node.
+    /// Give this node the [`super::Order::Reshape`].
     Ask(NodeId),
     Wait,
     /// The node can't leave, for this reason, unless another one joins first.

@@ -5,13 +5,14 @@ mod settings;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_protocols::BROADCAST;
+use netsplit_protocols::broadcast::{Broadcast, Command, Settings};
 use netsplit_scenario::Session;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
 use netsplit_sim::observe::caption::LogicalTime;
 use netsplit_sim::observe::milestone::Order;
+use netsplit_sim::protocol::Settings as _;
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;
@@ -90,7 +91,8 @@ fn vector_order_equals_happened_before() {
         setup.clients.iter_mut().for_each(|client| (client.pace, client.retries) = (Pace::Silent, 0));
         setup.nodes.iter_mut().for_each(|node| (node.service, node.fsync) = (Span::ZERO, Span::ZERO));
         (setup.network.loss, setup.network.duplicate) = (0.1, 0.1);
-        let mut cluster = (BROADCAST.build)(&setup, &[Order::ALL[seed as usize % 4] as u64, 0, 0, 0]);
+        let settings = Settings { delivery: Order::ALL[seed as usize % 4], ..Settings::defaults(nodes) };
+        let mut cluster = clusters::start::<Broadcast>(&setup, &settings);
         // Each step that advanced a node's clocks: its timestamps, and the steps that the trace puts before it.
         let mut events: Vec<(LogicalTime, BTreeSet<usize>)> = Vec::new();
         let (mut latest, mut sent_by) = (vec![None; nodes.into()], BTreeMap::new());
@@ -104,7 +106,9 @@ fn vector_order_equals_happened_before() {
                     Call::Write { key: Key(0), value: Value::FRESH },
                 )),
                 kind @ (1 | 2) => {
-                    cluster.act(&Action::Command(node, kind as u8 - 1, (kind == 2).then_some(other)));
+                    let (command, target) =
+                        if kind == 1 { (Command::Event, None) } else { (Command::Send, Some(other)) };
+                    cluster.act(&Action::Command(node, command as u8, target));
                     actor = Some(node);
                 }
                 _ => drop(cluster.step()),

@@ -93,7 +93,7 @@ fn swarm_run(seed: u64, choices: &[(&str, &str)], commands: &[(u64, &str)]) -> (
     let subject = Subject::from(netsplit_protocols::find("broadcast").expect("registered"));
     let (about, mut trial) = ((subject.about)(), Trial::new(&subject, seed));
     let nodes = trial.setup.nodes.len() as u16;
-    for (parameter, value) in about.parameters.iter().zip(&mut trial.parameters) {
+    for (parameter, value) in about.parameters.iter().zip(&mut trial.parameters.values) {
         let chosen = [("retransmit", "on")].iter().chain(choices).find(|(id, _)| *id == parameter.id);
         if let (Some((_, chosen)), Range::Choice { of, .. }) = (chosen, &parameter.range) {
             *value = of.iter().position(|choice| choice.id == *chosen).expect("a choice") as u64;

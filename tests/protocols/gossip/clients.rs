@@ -1,6 +1,6 @@
 //! The responses that clients get from gossip replicas.
 
-use netsplit_protocols::gossip::Gossip;
+use netsplit_protocols::gossip::{Data, Direction, Gossip, Mode, Refusal};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::Frame;
@@ -9,14 +9,12 @@ use netsplit_sim::ids::{ClientId, Endpoint, NodeId, Value};
 use netsplit_sim::setup::Home;
 use netsplit_sim::time::Span;
 use netsplit_sim::trace::EventKind;
+use netsplit_tests::clusters;
 
-use super::{
-    ANTI_ENTROPY, COUNTER, INTERVAL, K, LWW, MV, PUSH_PULL, READ, SET, add, ask, cluster, insert, parameters,
-    read, remove, run_for, setup, write,
-};
+use super::{INTERVAL, K, READ, add, ask, cluster, insert, read, remove, run_for, settings, setup, write};
 
-fn three(data: u64) -> Cluster {
-    cluster(1, 3, &parameters(data, PUSH_PULL, ANTI_ENTROPY))
+fn three(data: Data) -> Cluster {
+    cluster(1, 3, &settings(data, Direction::PushPull, Mode::AntiEntropy))
 }
 
 fn settle(machine: &mut Cluster) {
@@ -33,27 +31,31 @@ fn noted(machine: &Cluster, name: &str) -> usize {
 fn each_type_of_data_refuses_by_name_what_is_not_its_own() {
     let cas = Call::Cas { key: K, from: None, to: Value(1) };
     let calls = [write(1), cas, add(1), insert(1)];
-    for (data, own) in [(LWW, 0), (MV, 0), (COUNTER, 2), (SET, 3)] {
+    for (data, own, refusal) in [
+        (Data::Lww, 0, Refusal::HoldsRegisters),
+        (Data::Mv, 0, Refusal::HoldsRegisters),
+        (Data::Counter, 2, Refusal::HoldsCounters),
+        (Data::Set, 3, Refusal::HoldsSets),
+    ] {
         for (index, &call) in calls.iter().enumerate() {
             let outcome = ask(&mut three(data), 0, call);
             let expected = if index == own { Outcome::Written } else { outcome };
             assert_eq!(outcome, expected);
             let Outcome::Refused(why) = outcome else {
-                assert_eq!(index, own, "{data} {call:?}: {outcome:?}");
+                assert_eq!(index, own, "{data:?} {call:?}: {outcome:?}");
                 continue;
             };
-            let word = ["registers", "registers", "counters", "sets"][data as usize];
-            assert!(why.contains(if index == 1 { "compare-and-set" } else { word }), "{why}");
+            assert_eq!(why, if index == 1 { Refusal::NoCas } else { refusal }.reason());
         }
     }
 }
 
 #[test]
 fn what_was_never_written_reads_as_nothing_or_as_an_empty_set() {
-    for data in [LWW, MV, COUNTER] {
+    for data in [Data::Lww, Data::Mv, Data::Counter] {
         assert_eq!(ask(&mut three(data), 0, READ), Outcome::Read(None));
     }
-    let mut sets = three(SET);
+    let mut sets = three(Data::Set);
     assert!(matches!(ask(&mut sets, 0, READ), Outcome::Values(_)));
     assert!(read(&mut sets, 0).is_empty());
     ask(&mut sets, 0, insert(7));
@@ -63,7 +65,7 @@ fn what_was_never_written_reads_as_nothing_or_as_an_empty_set() {
 
 #[test]
 fn writes_that_did_not_know_of_each_other_become_siblings_until_one_has_seen_both() {
-    let mut cluster = three(MV);
+    let mut cluster = three(Data::Mv);
     ask(&mut cluster, 0, write(1));
     ask(&mut cluster, 1, write(2));
     settle(&mut cluster);
@@ -85,7 +87,8 @@ fn writes_that_did_not_know_of_each_other_become_siblings_until_one_has_seen_bot
 fn a_client_replaces_its_own_write_without_reading_it_and_nobody_elses() {
     let mut setup = setup(1, 3);
     setup.clients[1].home = Home::Node(NodeId(0));
-    let mut cluster = Cluster::new::<Gossip>(&setup, &parameters(MV, PUSH_PULL, ANTI_ENTROPY));
+    let mut cluster =
+        clusters::start::<Gossip>(&setup, &settings(Data::Mv, Direction::PushPull, Mode::AntiEntropy));
     ask(&mut cluster, 1, write(1));
     ask(&mut cluster, 0, write(2));
     ask(&mut cluster, 0, write(3));
@@ -98,12 +101,12 @@ fn a_client_replaces_its_own_write_without_reading_it_and_nobody_elses() {
 
 #[test]
 fn an_element_that_a_copy_does_not_show_can_t_be_removed_there() {
-    let mut cluster = three(SET);
+    let mut cluster = three(Data::Set);
     cluster.act(&Action::Isolate(NodeId(1).into()));
     cluster.act(&Action::Heal(NodeId(1).into(), ClientId(1).into()));
     ask(&mut cluster, 0, insert(5));
     let refused = ask(&mut cluster, 1, remove(5));
-    assert_eq!(refused, Outcome::Refused("the element isn’t in this replica’s set"));
+    assert_eq!(refused, Outcome::Refused(Refusal::NoSuchElement.reason()));
     cluster.act(&Action::HealAll);
     settle(&mut cluster);
     assert_eq!(ask(&mut cluster, 1, remove(5)), Outcome::Written);
@@ -113,7 +116,7 @@ fn an_element_that_a_copy_does_not_show_can_t_be_removed_there() {
 
 #[test]
 fn a_counter_goes_below_zero_as_a_two_s_complement() {
-    let mut cluster = three(COUNTER);
+    let mut cluster = three(Data::Counter);
     ask(&mut cluster, 0, add(4));
     ask(&mut cluster, 1, add(-7));
     settle(&mut cluster);
@@ -145,7 +148,7 @@ fn ask_twice(machine: &mut Cluster, node: u16, call: Call) -> Action {
 #[test]
 fn a_request_that_arrives_twice_is_carried_out_once() {
     for crashes in [false, true] {
-        let mut cluster = three(COUNTER);
+        let mut cluster = three(Data::Counter);
         let again = ask_twice(&mut cluster, 0, add(5));
         assert_eq!(cluster.history().operations[0].outcome, Outcome::Written);
         if crashes {
@@ -161,7 +164,7 @@ fn a_request_that_arrives_twice_is_carried_out_once() {
 /// A refusal says that it had no effect and never will.
 #[test]
 fn a_refused_removal_that_arrives_again_is_refused_again() {
-    let mut cluster = three(SET);
+    let mut cluster = three(Data::Set);
     let again = ask_twice(&mut cluster, 0, remove(5));
     assert!(matches!(cluster.history().operations[0].outcome, Outcome::Refused(_)));
     ask(&mut cluster, 0, insert(5));
@@ -171,12 +174,13 @@ fn a_refused_removal_that_arrives_again_is_refused_again() {
 }
 
 /// A client whose first node does not answer asks the next one.
-fn retried(data: u64, call: Call) -> Cluster {
+fn retried(data: Data, call: Call) -> Cluster {
     let mut setup = setup(1, 3);
     for client in &mut setup.clients {
         client.retries = 1;
     }
-    let mut cluster = Cluster::new::<Gossip>(&setup, &parameters(data, PUSH_PULL, ANTI_ENTROPY));
+    let mut cluster =
+        clusters::start::<Gossip>(&setup, &settings(data, Direction::PushPull, Mode::AntiEntropy));
     cluster.act(&Action::CutOneWay(NodeId(0).into(), ClientId(0).into()));
     // Nor can the second have heard of it from the first.
     cluster.act(&Action::Cut(NodeId(0).into(), NodeId(1).into()));
@@ -192,8 +196,12 @@ fn retried(data: u64, call: Call) -> Cluster {
 /// What the contract says of clients that ask again.
 #[test]
 fn a_retry_at_another_node_counts_again_and_is_one_sibling() {
-    assert_eq!(read(&mut retried(COUNTER, add(1)), 2), [2], "outside of the contract, and so it is declared");
-    let mut siblings = retried(MV, write(9));
+    assert_eq!(
+        read(&mut retried(Data::Counter, add(1)), 2),
+        [2],
+        "outside of the contract, and so it is declared"
+    );
+    let mut siblings = retried(Data::Mv, write(9));
     assert!(matches!(ask(&mut siblings, 2, READ), Outcome::Read(Some(Value(9)))));
 }
 
@@ -201,7 +209,7 @@ fn a_retry_at_another_node_counts_again_and_is_one_sibling() {
 #[test]
 fn a_slow_clock_loses_a_later_write() {
     let last = |behind_ns: i64| {
-        let mut cluster = three(LWW);
+        let mut cluster = three(Data::Lww);
         cluster.act(&Action::SetClock(NodeId(1), -behind_ns, 0));
         run_for(&mut cluster, Span::from_s(1));
         cluster.act(&Action::Partition(vec![vec![NodeId(0).into()], vec![NodeId(1).into()]]));
@@ -219,7 +227,7 @@ fn a_slow_clock_loses_a_later_write() {
 /// A write is newer than what its node had heard of, whatever its clock says.
 #[test]
 fn a_slow_clock_does_not_lose_a_write_that_follows_from_another() {
-    let mut cluster = three(LWW);
+    let mut cluster = three(Data::Lww);
     cluster.act(&Action::SetClock(NodeId(0), 500_000_000, 0));
     ask(&mut cluster, 0, write(1));
     settle(&mut cluster);

@@ -1,6 +1,6 @@
 //! Gossip under faults.
 
-use netsplit_protocols::gossip::Gossip;
+use netsplit_protocols::gossip::{Data, Direction, Gossip, Mode, Settings};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::Frame;
@@ -8,10 +8,10 @@ use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId, Value};
 use netsplit_sim::setup::LinkQuality;
 use netsplit_sim::time::Span;
+use netsplit_tests::clusters;
 
 use super::{
-    ANTI_ENTROPY, COUNTER, INTERVAL, LWW, MV, PULL, PUSH, PUSH_PULL, RUMORS, SET, add, agree, ask, cluster,
-    insert, parameters, read, remove, run_for, setup, write,
+    INTERVAL, add, agree, ask, cluster, insert, label, read, remove, run_for, settings, setup, write,
 };
 
 fn halves() -> Action {
@@ -26,15 +26,15 @@ fn halves() -> Action {
 /// Both sides of a partition go on; when it heals, every type of data comes to what it promises.
 #[test]
 fn after_a_partition_all_copies_become_what_both_sides_wrote() {
-    for exchange in [PUSH, PULL, PUSH_PULL] {
-        let cases: [(u64, [Call; 2], &[u64]); 4] = [
-            (LWW, [write(1), write(2)], &[2]),
-            (MV, [write(1), write(2)], &[1, 2]),
-            (COUNTER, [add(5), add(-2)], &[3]),
-            (SET, [insert(1), insert(2)], &[1, 2]),
+    for exchange in [Direction::Push, Direction::Pull, Direction::PushPull] {
+        let cases: [(Data, [Call; 2], &[u64]); 4] = [
+            (Data::Lww, [write(1), write(2)], &[2]),
+            (Data::Mv, [write(1), write(2)], &[1, 2]),
+            (Data::Counter, [add(5), add(-2)], &[3]),
+            (Data::Set, [insert(1), insert(2)], &[1, 2]),
         ];
         for (data, calls, expected) in cases {
-            let mut cluster = cluster(7, 5, &parameters(data, exchange, ANTI_ENTROPY));
+            let mut cluster = cluster(7, 5, &settings(data, exchange, Mode::AntiEntropy));
             cluster.act(&halves());
             assert_eq!(ask(&mut cluster, 0, calls[0]), Outcome::Written);
             assert_eq!(ask(&mut cluster, 4, calls[1]), Outcome::Written);
@@ -44,8 +44,8 @@ fn after_a_partition_all_copies_become_what_both_sides_wrote() {
             assert_eq!(read(&mut cluster, 2), read(&mut cluster, 4));
             cluster.act(&Action::HealAll);
             run_for(&mut cluster, INTERVAL * 40);
-            assert!(agree(&cluster), "{data} {exchange}");
-            assert_eq!(read(&mut cluster, 3), expected, "{data} {exchange}");
+            assert!(agree(&cluster), "{data:?} {exchange:?}");
+            assert_eq!(read(&mut cluster, 3), expected, "{data:?} {exchange:?}");
         }
     }
 }
@@ -55,14 +55,14 @@ fn after_a_partition_all_copies_become_what_both_sides_wrote() {
 #[test]
 #[ignore = "slow"]
 fn doubled_and_reordered_messages_change_nothing() {
-    let cases: [(u64, [Call; 3]); 4] = [
-        (LWW, [write(1), write(2), write(3)]),
-        (MV, [write(1), write(2), write(3)]),
-        (COUNTER, [add(10), add(-3), add(100)]),
-        (SET, [insert(1), insert(2), insert(1)]),
+    let cases: [(Data, [Call; 3]); 4] = [
+        (Data::Lww, [write(1), write(2), write(3)]),
+        (Data::Mv, [write(1), write(2), write(3)]),
+        (Data::Counter, [add(10), add(-3), add(100)]),
+        (Data::Set, [insert(1), insert(2), insert(1)]),
     ];
     for (data, calls) in cases {
-        for mode in [ANTI_ENTROPY, RUMORS] {
+        for mode in [Mode::AntiEntropy, Mode::RumorMongering] {
             for seed in 0..10 {
                 let end = |quality: LinkQuality| {
                     let mut setup = setup(seed, 4);
@@ -70,10 +70,9 @@ fn doubled_and_reordered_messages_change_nothing() {
                     for client in &mut setup.clients {
                         client.timeout = Span::from_ms(500);
                     }
-                    let mut parameters = parameters(data, PUSH_PULL, mode);
                     // Of a rumour that is told often enough all hear.
-                    parameters[6] = 20;
-                    let mut cluster = Cluster::new::<Gossip>(&setup, &parameters);
+                    let settings = Settings { k: 20, ..settings(data, Direction::PushPull, mode) };
+                    let mut cluster = clusters::start::<Gossip>(&setup, &settings);
                     for (node, call) in (0..).zip(calls) {
                         cluster.act(&Action::Operate(ClientId(node), call));
                         // The requests themselves arrive in order.
@@ -107,17 +106,15 @@ fn hold(machine: &mut Cluster, label: u8, to: NodeId) -> Action {
     }
 }
 
-const NEWS: u8 = 3;
-
 /// An answer to a question that a node asked before it lost its disk holds only part of what it lacks. It
 /// may not think that it has it all.
 #[test]
 fn an_answer_from_before_a_wipe_does_not_hide_what_is_missing() {
-    let mut cluster = cluster(3, 2, &parameters(LWW, PULL, ANTI_ENTROPY));
+    let mut cluster = cluster(3, 2, &settings(Data::Lww, Direction::Pull, Mode::AntiEntropy));
     ask(&mut cluster, 0, Call::Write { key: Key(0), value: Value(1) });
     run_for(&mut cluster, INTERVAL * 3);
     ask(&mut cluster, 0, Call::Write { key: Key(1), value: Value(2) });
-    let release = hold(&mut cluster, NEWS, NodeId(1));
+    let release = hold(&mut cluster, label("News"), NodeId(1));
     cluster.act(&Action::Wipe(NodeId(1)));
     cluster.act(&Action::Restart(NodeId(1)));
     cluster.act(&release);
@@ -129,9 +126,9 @@ fn an_answer_from_before_a_wipe_does_not_hide_what_is_missing() {
 /// A node that lost its disk counts its changes from 1 again, under another name.
 #[test]
 fn a_node_that_lost_its_disk_comes_back_under_a_new_name() {
-    for data in [COUNTER, SET] {
-        let change = |value: u64| if data == SET { insert(value) } else { add(value as i64) };
-        let mut cluster = cluster(3, 3, &parameters(data, PUSH_PULL, ANTI_ENTROPY));
+    for data in [Data::Counter, Data::Set] {
+        let change = |value: u64| if data == Data::Set { insert(value) } else { add(value as i64) };
+        let mut cluster = cluster(3, 3, &settings(data, Direction::PushPull, Mode::AntiEntropy));
         ask(&mut cluster, 0, change(1));
         ask(&mut cluster, 0, change(10));
         run_for(&mut cluster, INTERVAL * 20);
@@ -140,7 +137,7 @@ fn a_node_that_lost_its_disk_comes_back_under_a_new_name() {
         ask(&mut cluster, 0, change(100));
         run_for(&mut cluster, INTERVAL * 20);
         assert!(agree(&cluster));
-        let expected: &[u64] = if data == SET { &[1, 10, 100] } else { &[111] };
+        let expected: &[u64] = if data == Data::Set { &[1, 10, 100] } else { &[111] };
         assert_eq!(read(&mut cluster, 2), expected);
         let vector = &cluster.inspect(NodeId(1)).tables[0];
         assert_eq!(vector.title, "Vector");
@@ -153,7 +150,7 @@ fn a_node_that_lost_its_disk_comes_back_under_a_new_name() {
 /// What a client or another node was told is on the disk; what was not told may be gone.
 #[test]
 fn a_crash_that_loses_unsynced_writes_loses_nothing_that_was_told() {
-    let mut cluster = cluster(3, 3, &parameters(COUNTER, PUSH_PULL, ANTI_ENTROPY));
+    let mut cluster = cluster(3, 3, &settings(Data::Counter, Direction::PushPull, Mode::AntiEntropy));
     assert_eq!(ask(&mut cluster, 0, add(1)), Outcome::Written);
     // The second is on its way to the disk when the node crashes.
     cluster.act(&Action::Operate(ClientId(0), add(10)));
@@ -172,18 +169,21 @@ fn a_crash_that_loses_unsynced_writes_loses_nothing_that_was_told() {
 /// What a node finds worth telling is in its memory; that it knows is on its disk.
 #[test]
 fn a_crash_ends_a_rumour_and_anti_entropy_tells_it_after_all() {
-    let rumors = parameters(SET, PUSH_PULL, RUMORS);
+    let rumors = settings(Data::Set, Direction::PushPull, Mode::RumorMongering);
     let mut cluster = cluster(3, 3, &rumors);
     ask(&mut cluster, 0, insert(1));
     cluster.act(&Action::Crash(NodeId(0)));
     cluster.act(&Action::Restart(NodeId(0)));
     run_for(&mut cluster, INTERVAL * 50);
     assert_eq!((read(&mut cluster, 0), read(&mut cluster, 1)), (vec![1], vec![]));
-    cluster.act(&Action::Configure(None, parameters(SET, PUSH_PULL, ANTI_ENTROPY)));
+    cluster.act(&Action::Configure(
+        None,
+        clusters::configuration(&settings(Data::Set, Direction::PushPull, Mode::AntiEntropy)),
+    ));
     run_for(&mut cluster, INTERVAL * 20);
     assert_eq!(read(&mut cluster, 1), [1]);
     // And back: what was known as a vector and what comes as rumours go together.
-    cluster.act(&Action::Configure(None, rumors));
+    cluster.act(&Action::Configure(None, clusters::configuration(&rumors)));
     run_for(&mut cluster, INTERVAL);
     ask(&mut cluster, 1, remove(1));
     run_for(&mut cluster, INTERVAL * 50);
@@ -193,8 +193,8 @@ fn a_crash_ends_a_rumour_and_anti_entropy_tells_it_after_all() {
 /// A copy with nothing new to tell costs one small message for each exchange, and moves no data.
 #[test]
 fn copies_that_agree_exchange_vectors_only() {
-    for exchange in [PUSH, PULL, PUSH_PULL] {
-        let mut cluster = cluster(3, 4, &parameters(SET, exchange, ANTI_ENTROPY));
+    for exchange in [Direction::Push, Direction::Pull, Direction::PushPull] {
+        let mut cluster = cluster(3, 4, &settings(Data::Set, exchange, Mode::AntiEntropy));
         for value in 1..30 {
             ask(&mut cluster, (value % 4) as u16, insert(value));
         }
@@ -212,7 +212,7 @@ fn copies_that_agree_exchange_vectors_only() {
 /// The states that travel are those that the other lacks: one key of many.
 #[test]
 fn an_exchange_moves_only_what_the_other_lacks() {
-    let mut cluster = cluster(3, 2, &parameters(LWW, PULL, ANTI_ENTROPY));
+    let mut cluster = cluster(3, 2, &settings(Data::Lww, Direction::Pull, Mode::AntiEntropy));
     for key in 0..20 {
         ask(&mut cluster, 0, Call::Write { key: Key(key), value: Value(1) });
     }
@@ -229,14 +229,17 @@ fn an_exchange_moves_only_what_the_other_lacks() {
 /// A rumour tells of one change and says nothing of those before it.
 #[test]
 fn a_rumour_does_not_hide_the_changes_before_it() {
-    let mut cluster = cluster(3, 2, &parameters(LWW, PUSH_PULL, RUMORS));
+    let mut cluster = cluster(3, 2, &settings(Data::Lww, Direction::PushPull, Mode::RumorMongering));
     ask(&mut cluster, 0, Call::Write { key: Key(0), value: Value(1) });
     cluster.act(&Action::Crash(NodeId(0)));
     cluster.act(&Action::Restart(NodeId(0)));
     ask(&mut cluster, 0, Call::Write { key: Key(1), value: Value(2) });
     run_for(&mut cluster, INTERVAL * 20);
     assert_eq!(super::shown(&cluster)[1], [(Key(1), Value(2))]);
-    cluster.act(&Action::Configure(None, parameters(LWW, PUSH_PULL, ANTI_ENTROPY)));
+    cluster.act(&Action::Configure(
+        None,
+        clusters::configuration(&settings(Data::Lww, Direction::PushPull, Mode::AntiEntropy)),
+    ));
     run_for(&mut cluster, INTERVAL * 5);
     assert_eq!(super::shown(&cluster)[1], [(Key(0), Value(1)), (Key(1), Value(2))]);
 }

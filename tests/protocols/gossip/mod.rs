@@ -11,32 +11,31 @@ mod laws;
 
 mod spreading;
 
-use netsplit_protocols::gossip::Gossip;
+use netsplit_protocols::gossip::{Data, Direction, Flaw, Gossip, Message, Mode, Settings, Stop};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::{Cluster, Progress};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
+use netsplit_sim::protocol::Described;
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
-
-const LWW: u64 = 0;
-const MV: u64 = 1;
-const COUNTER: u64 = 2;
-const SET: u64 = 3;
-
-const PUSH: u64 = 0;
-const PULL: u64 = 1;
-const PUSH_PULL: u64 = 2;
-
-const ANTI_ENTROPY: u64 = 0;
-const RUMORS: u64 = 1;
+use netsplit_tests::clusters;
 
 const INTERVAL: Span = Span::from_ms(20);
 
-/// Parameters with a fan-out of one and feedback and a counter of two.
-fn parameters(data: u64, exchange: u64, mode: u64) -> Vec<u64> {
-    vec![data, exchange, 1, INTERVAL.0, mode, 0, 2]
+/// Settings with a fan-out of one and feedback and a counter of two.
+fn settings(data: Data, exchange: Direction, mode: Mode) -> Settings {
+    Settings {
+        data,
+        exchange,
+        fan_out: 1,
+        interval: INTERVAL,
+        mode,
+        stop: Stop::FeedbackCounter,
+        k: 2,
+        flaw: Flaw::None,
+    }
 }
 
 /// Nodes in one place, each with a silent client that talks to it alone.
@@ -77,8 +76,13 @@ fn setup(seed: u64, nodes: u16) -> Setup {
     }
 }
 
-fn cluster(seed: u64, nodes: u16, parameters: &[u64]) -> Cluster {
-    Cluster::new::<Gossip>(&setup(seed, nodes), parameters)
+fn cluster(seed: u64, nodes: u16, settings: &Settings) -> Cluster {
+    clusters::start::<Gossip>(&setup(seed, nodes), settings)
+}
+
+/// How the trace records the kind of message with this name.
+fn label(name: &str) -> u8 {
+    Message::KINDS.iter().position(|kind| kind.name == name).expect("there is such a message") as u8
 }
 
 const K: Key = Key(0);

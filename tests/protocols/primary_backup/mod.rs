@@ -17,18 +17,18 @@ mod split_brain;
 
 mod waiting;
 
-use netsplit_protocols::primary_backup::PrimaryBackup;
+use netsplit_protocols::primary_backup::{Command, Note, PrimaryBackup, Settings};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId, OpId, Value};
-use netsplit_sim::protocol::{Promise, Protocol};
+use netsplit_sim::protocol::{Described, Promise, Settings as _};
 use netsplit_sim::random::Jitter;
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
-use netsplit_tests::trials;
+use netsplit_tests::{clusters, trials};
 
 const KEY: Key = Key(0);
 const N1: NodeId = NodeId(0);
@@ -74,22 +74,9 @@ fn room(nodes: u16) -> Setup {
     }
 }
 
-/// The defaults, but for those named. Times are in milliseconds, the rest as it is.
-fn parameters(nodes: u16, changed: &[(&str, u64)]) -> Vec<u64> {
-    let about = <PrimaryBackup>::about();
-    for (id, _) in changed {
-        assert!(about.parameters.iter().any(|parameter| parameter.id == *id), "there is no {id}");
-    }
-    let value = |parameter: &netsplit_sim::protocol::Parameter| {
-        changed.iter().find(|(id, _)| *id == parameter.id).map_or_else(
-            || parameter.range.default_value(nodes),
-            |&(_, value)| match parameter.range {
-                netsplit_sim::protocol::Range::Time { .. } => Span::from_ms(value).0,
-                _ => value,
-            },
-        )
-    };
-    about.parameters.iter().map(value).collect()
+/// The default settings, which are the same in every cluster of two or more nodes.
+fn defaults() -> Settings {
+    Settings::defaults(2)
 }
 
 /// A run with a script made on the way.
@@ -98,13 +85,12 @@ struct Play {
 }
 
 impl Play {
-    fn new(nodes: u16, changed: &[(&str, u64)]) -> Self {
-        Self::of(&room(nodes), changed)
+    fn new(nodes: u16, settings: Settings) -> Self {
+        Self::of(&room(nodes), settings)
     }
 
-    fn of(setup: &Setup, changed: &[(&str, u64)]) -> Self {
-        let nodes = setup.nodes.len() as u16;
-        Self { cluster: Cluster::new::<PrimaryBackup>(setup, &parameters(nodes, changed)) }
+    fn of(setup: &Setup, settings: Settings) -> Self {
+        Self { cluster: clusters::start::<PrimaryBackup>(setup, &settings) }
     }
 
     fn until(&mut self, ms: u64) -> &mut Self {
@@ -117,8 +103,12 @@ impl Play {
         self
     }
 
-    fn command(&mut self, node: NodeId, command: u8) -> &mut Self {
-        self.act(Action::Command(node, command, None))
+    fn configure(&mut self, settings: Settings) -> &mut Self {
+        self.act(Action::Configure(None, clusters::configuration(&settings)))
+    }
+
+    fn command(&mut self, node: NodeId, command: Command) -> &mut Self {
+        self.act(Action::Command(node, command as u8, None))
     }
 
     /// A client asks; answers the number of its operation.
@@ -151,8 +141,8 @@ impl Play {
     }
 
     /// When a node marked this moment, each time.
-    fn noted(&self, node: NodeId, note: u8) -> Vec<Time> {
-        let mine = |kind| kind == EventKind::Noted { node, note };
+    fn noted(&self, node: NodeId, note: Note) -> Vec<Time> {
+        let mine = |kind| kind == EventKind::Noted { node, note: note.kind() };
         self.cluster.trace().kept().iter().filter(|event| mine(event.kind)).map(|event| event.at).collect()
     }
 

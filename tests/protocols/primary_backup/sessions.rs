@@ -1,6 +1,7 @@
 //! Reads with a session token: which replica serves them, and which faults end their guarantees.
 
-use netsplit_protocols::primary_backup::{command, contract};
+use netsplit_protocols::guarantees::Guarantees;
+use netsplit_protocols::primary_backup::{Command, Epochs, FailoverMode, ReadAt, Settings};
 use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
 use netsplit_sim::action::Action;
@@ -8,11 +9,11 @@ use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Key, Value};
 use netsplit_sim::protocol::{LogPosition, Promise, SessionToken};
 use netsplit_sim::setup::Home;
+use netsplit_sim::time::Span;
 use netsplit_tests::scripted::{self, call, delay, fault, outcomes, seek, violation};
 
-use super::{N1, N2, N3, Play, parameters, room};
+use super::{N1, N2, N3, Play, defaults, room};
 
-const SESSION: (&str, u64) = ("reads", 3);
 const BOTH: [Promise; 2] = [Promise::ReadYourWrites, Promise::MonotonicReads];
 const FIRST: Outcome = Outcome::Read(Some(Value(1)));
 const NOTHING: Outcome = Outcome::Read(None);
@@ -33,10 +34,10 @@ fn hops(session: &Session) -> Vec<u64> {
 }
 
 /// The first client asks n1, n2 and n3 in turn.
-fn roaming(settings: &[(&str, u64)]) -> Play {
+fn roaming(settings: Settings) -> Play {
     let mut setup = room(3);
     setup.clients[0].home = Home::RoundRobin;
-    Play::of(&setup, &[settings, &[SESSION]].concat())
+    Play::of(&setup, Settings { reads: ReadAt::Session, ..settings })
 }
 
 #[test]
@@ -100,16 +101,16 @@ fn a_wiped_primary_serves_a_client_whose_write_it_has_lost() {
 
 #[test]
 fn a_write_from_before_the_switch_to_session_reads_is_read() {
-    let slow = ("apply_delay", 1_000);
-    let mut play = Play::new(3, &[slow]);
+    let slow = Settings { apply_delay: Span::from_ms(1_000), ..defaults() };
+    let mut play = Play::new(3, slow);
     play.until(10).write(2, 1);
-    let read = play.until(50).act(Action::Configure(None, parameters(3, &[slow, SESSION]))).read(2);
+    let read = play.until(50).configure(Settings { reads: ReadAt::Session, ..slow }).read(2);
     assert_eq!(play.until(100).outcome(read), FIRST);
 }
 
 #[test]
 fn the_primary_waits_for_an_uncommitted_write_that_the_client_has_read() {
-    let mut play = roaming(&[("acks", 2), ("resend", 20)]);
+    let mut play = roaming(Settings { acks: 2, resend: Span::from_ms(20), ..defaults() });
     play.until(10).act(Action::Cut(N1.into(), N2.into())).write(0, 1);
     let reads = [20, 30, 40].map(|ms| play.until(ms).read(0));
     play.until(60);
@@ -119,7 +120,7 @@ fn the_primary_waits_for_an_uncommitted_write_that_the_client_has_read() {
 
 #[test]
 fn a_replaced_primary_does_not_serve_a_client_of_the_new_one() {
-    let mut play = roaming(&[("failover", 1)]);
+    let mut play = roaming(Settings { failover: FailoverMode::Automatic, ..defaults() });
     play.until(10).read(0);
     play.act(Action::Cut(N1.into(), N2.into())).act(Action::Cut(N1.into(), N3.into()));
     let write = play.until(1_000).write(0, 1);
@@ -132,11 +133,11 @@ fn a_replaced_primary_does_not_serve_a_client_of_the_new_one() {
 
 #[test]
 fn a_failover_that_loses_a_write_does_not_block_its_client() {
-    for epochs in [0, 1] {
-        let mut play = roaming(&[("acks", 0), ("epochs", epochs)]);
+    for epochs in [Epochs::On, Epochs::Off] {
+        let mut play = roaming(Settings { acks: 0, epochs, ..defaults() });
         play.until(10).act(Action::Cut(N1.into(), N2.into())).act(Action::Cut(N1.into(), N3.into()));
         play.write(0, 1);
-        play.until(20).act(Action::Crash(N1)).command(N2, command::PROMOTE);
+        play.until(20).act(Action::Crash(N1)).command(N2, Command::Promote);
         let read = play.until(100).read(0);
         assert_eq!(play.until(150).outcome(read), NOTHING);
     }
@@ -145,17 +146,17 @@ fn a_failover_that_loses_a_write_does_not_block_its_client() {
 #[test]
 fn the_guarantees_depend_on_the_failover() {
     for (acks, failover, expected) in [
-        (0, 0, [true, true]),
-        (1, 0, [true, true]),
-        (0, 1, [false, false]),
-        (1, 1, [true, false]),
-        (1, 2, [false, false]),
-        (2, 2, [true, false]),
+        (0, FailoverMode::Manual, [true, true]),
+        (1, FailoverMode::Manual, [true, true]),
+        (0, FailoverMode::Automatic, [false, false]),
+        (1, FailoverMode::Automatic, [true, false]),
+        (1, FailoverMode::Controller, [false, false]),
+        (2, FailoverMode::Controller, [true, false]),
     ] {
-        let mut contract = contract(&parameters(3, &[SESSION, ("acks", acks), ("failover", failover)]), 3);
-        assert_eq!(BOTH.map(|one| contract.promises.contains(&one)), expected, "{acks}, {failover}");
+        let mut contract = Settings { reads: ReadAt::Session, acks, failover, ..defaults() }.contract(3);
+        assert_eq!(BOTH.map(|one| contract.promises.contains(&one)), expected, "{acks}, {failover:?}");
         assert!(!contract.promises.contains(&Promise::Linearizable));
-        contract.after(command::FORCE);
+        contract.after(Command::Force as u8);
         assert!(BOTH.iter().all(|one| !contract.promises.contains(one)));
     }
 }

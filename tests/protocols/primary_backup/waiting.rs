@@ -1,6 +1,6 @@
 //! The settings that decide how long a request waits: key locks, a backup's delayed apply, and each client's levels.
 
-use netsplit_protocols::primary_backup::command;
+use netsplit_protocols::primary_backup::{AckAfter, Command, FailoverMode, ReadAt, Settings};
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{Key, OpId, Value};
@@ -8,7 +8,7 @@ use netsplit_sim::protocol::{Level, Promise};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;
 
-use super::{N1, N2, N3, Play, parameters, room};
+use super::{N1, N2, N3, Play, defaults, room};
 
 /// Each message takes a millisecond, and the rest takes much less.
 fn hops(play: &Play, op: OpId) -> u64 {
@@ -19,10 +19,10 @@ fn hops(play: &Play, op: OpId) -> u64 {
 
 #[test]
 fn with_key_locks_writes_to_one_key_take_turns_and_other_keys_do_not_wait() {
-    for (locks, expected) in [(0, [4, 4, 4, 4]), (1, [4, 6, 8, 4])] {
+    for (locks, expected) in [(false, [4, 4, 4, 4]), (true, [4, 6, 8, 4])] {
         let mut setup = room(3);
         setup.nodes.iter_mut().for_each(|node| (node.fsync, node.service) = (Span::ZERO, Span::ZERO));
-        let mut play = Play::of(&setup, &[("acks", 1), ("key_locks", locks)]);
+        let mut play = Play::of(&setup, Settings { acks: 1, key_locks: locks, ..defaults() });
         play.until(50);
         let writes = [(0, 1), (0, 2), (0, 3), (1, 4)]
             .map(|(key, value)| play.ask(0, Call::Write { key: Key(key), value: Value(value) }));
@@ -36,23 +36,26 @@ fn with_key_locks_writes_to_one_key_take_turns_and_other_keys_do_not_wait() {
 
 #[test]
 fn a_write_that_is_flushed_but_not_applied_is_durable_but_invisible() {
-    for (ack_after, waited, seen) in [(0, 4, None), (1, 54, Some(Value(7)))] {
-        let mut play = Play::new(2, &[("reads", 1), ("apply_delay", 50), ("ack_after", ack_after)]);
+    for (ack_after, waited, seen) in [(AckAfter::Flush, 4, None), (AckAfter::Apply, 54, Some(Value(7)))] {
+        let mut play = Play::new(
+            2,
+            Settings { reads: ReadAt::Any, apply_delay: Span::from_ms(50), ack_after, ..defaults() },
+        );
         let write = play.until(50).write(0, 7);
         let read = play.until(51 + waited).read(1);
         play.until(300);
         assert_eq!((hops(&play, write), play.outcome(read)), (waited, Outcome::Read(seen)));
     }
-    let mut play = Play::new(2, &[("acks", 0), ("apply_delay", 5_000)]);
+    let mut play = Play::new(2, Settings { acks: 0, apply_delay: Span::from_ms(5_000), ..defaults() });
     play.until(50).write(0, 7);
-    play.until(100).act(Action::Crash(N1)).command(N2, command::FORCE);
+    play.until(100).act(Action::Crash(N1)).command(N2, Command::Force);
     let read = play.until(110).read(1);
     assert_eq!(play.until(200).outcome(read), Outcome::Read(Some(Value(7))));
 }
 
 #[test]
 fn compaction_keeps_the_entries_that_a_backup_has_not_applied() {
-    let mut play = Play::new(2, &[("apply_delay", 2_000)]);
+    let mut play = Play::new(2, Settings { apply_delay: Span::from_ms(2_000), ..defaults() });
     for step in 0..400 {
         play.until(50 + 3 * step).ask(0, Call::Add { key: Key(0), amount: 1 });
     }
@@ -61,13 +64,13 @@ fn compaction_keeps_the_entries_that_a_backup_has_not_applied() {
 }
 
 /// Three nodes, and three clients of the primary with these write levels.
-fn writers(levels: [Level; 3], acks: u64) -> Play {
+fn writers(levels: [Level; 3], acks: u16) -> Play {
     let mut setup = room(3);
     let home = setup.clients[0].home;
     for (client, level) in setup.clients.iter_mut().zip(levels) {
         (client.home, client.write_level, client.timeout) = (home, level, Span::from_s(2));
     }
-    Play::of(&setup, &[("acks", acks)])
+    Play::of(&setup, Settings { acks, ..defaults() })
 }
 
 #[test]
@@ -94,7 +97,7 @@ fn a_retry_is_not_acknowledged_because_a_weaker_write_committed_it() {
         setup.clients[0].write_level = Level::One;
         let strong = &mut setup.clients[1];
         (strong.write_level, strong.retries) = (level, 20);
-        let mut play = Play::of(&setup, &[("acks", 1)]);
+        let mut play = Play::of(&setup, Settings { acks: 1, ..defaults() });
         let strong = play.until(10).act(Action::Crash(N2)).write(1, 1);
         let weak = play.until(300).write(0, 2);
         if restarts {
@@ -112,13 +115,13 @@ fn a_retry_is_not_acknowledged_because_a_weaker_write_committed_it() {
 
 #[test]
 fn a_read_at_one_is_local_and_a_read_at_majority_asks_the_primary() {
-    for reads in 0..3 {
+    for reads in [ReadAt::Primary, ReadAt::Any, ReadAt::Unconfirmed] {
         let mut setup = room(3);
         (setup.clients[1].read_level, setup.clients[2].read_level) = (Level::One, Level::Majority);
-        let mut play = Play::of(&setup, &[("failover", 1), ("reads", reads)]);
+        let mut play = Play::of(&setup, Settings { failover: FailoverMode::Automatic, reads, ..defaults() });
         let (local, confirmed) = (play.until(60).read(1), play.read(2));
         play.until(300);
-        assert_eq!([local, confirmed].map(|op| hops(&play, op)), [2, 5], "reads {reads}");
+        assert_eq!([local, confirmed].map(|op| hops(&play, op)), [2, 5], "reads {reads:?}");
     }
 }
 
@@ -126,7 +129,7 @@ fn a_read_at_one_is_local_and_a_read_at_majority_asks_the_primary() {
 fn raising_acks_does_not_acknowledge_a_write_that_no_backup_has() {
     let mut play = writers([Level::Majority; 3], 0);
     let write = play.until(10).act(Action::Crash(N2)).act(Action::Crash(N3)).write(0, 1);
-    play.until(100).act(Action::Configure(None, parameters(3, &[("acks", 1)])));
+    play.until(100).configure(Settings { acks: 1, ..defaults() });
     assert_eq!(play.until(500).outcome(write), Outcome::Pending);
 }
 
@@ -136,7 +139,7 @@ fn a_flood_of_weak_writes_does_not_starve_a_strong_one() {
     (setup.clients[0].write_level, setup.clients[0].pace) = (Level::One, Pace::Open { per_second: 2_000.0 });
     setup.clients[1].timeout = Span::from_s(1);
     setup.network.base = Span::from_ms(75);
-    let mut play = Play::of(&setup, &[("acks", 1)]);
+    let mut play = Play::of(&setup, Settings { acks: 1, ..defaults() });
     let write = play.until(1_000).write(1, 1_000_000);
     assert!(hops(play.until(2_100), write) < 400);
 }
@@ -145,7 +148,10 @@ fn a_flood_of_weak_writes_does_not_starve_a_strong_one() {
 fn a_slow_apply_delays_each_write_but_does_not_limit_throughput() {
     let mut setup = room(2);
     (setup.clients[0].pace, setup.clients[0].timeout) = (Pace::Open { per_second: 300.0 }, Span::from_s(2));
-    let mut play = Play::of(&setup, &[("apply_delay", 500), ("ack_after", 1)]);
+    let mut play = Play::of(
+        &setup,
+        Settings { apply_delay: Span::from_ms(500), ack_after: AckAfter::Apply, ..defaults() },
+    );
     play.until(4_000);
     assert!((0..900).all(|op| (500..520).contains(&hops(&play, OpId(op)))));
 }
@@ -154,7 +160,7 @@ fn a_slow_apply_delays_each_write_but_does_not_limit_throughput() {
 fn a_write_keeps_its_lock_until_its_own_level_is_met() {
     let mut setup = room(2);
     setup.clients[0].write_level = Level::All;
-    let mut play = Play::of(&setup, &[("acks", 0), ("key_locks", 1)]);
+    let mut play = Play::of(&setup, Settings { acks: 0, key_locks: true, ..defaults() });
     let writes = [play.until(50).write(0, 1), play.write(0, 2)];
     play.until(300);
     assert_eq!(writes.map(|op| hops(&play, op)), [4, 6]);

@@ -1,17 +1,20 @@
 //! Anti-entropy with Merkle trees: keys that are never read converge too.
 
-use netsplit_protocols::quorum::Quorum;
+use netsplit_protocols::quorum::{MissedQuorum, Quorum, Rules, Versions};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::protocol::Settings as _;
 
 use super::{K, at, copies, cut_off, line, noted, sent, start, table, until, write};
 
-const ON: (&str, u64) = ("anti_entropy", 1);
+fn anti_entropy(nodes: u16) -> Rules {
+    Rules { anti_entropy: true, ..Rules::defaults(nodes) }
+}
 
 /// n3 is cut off while 20 keys are written; it is back at 500 ms, and nobody reads anything.
-fn one_misses_all(changed: &[(&str, u64)]) -> Cluster {
-    let mut cluster = start::<Quorum>(&line(&[0, 100, 200]), changed);
+fn one_misses_all(rules: Rules) -> Cluster {
+    let mut cluster = start::<Quorum>(&line(&[0, 100, 200]), rules);
     until(&mut cluster, 1);
     cut_off(&[2], 3).iter().for_each(|cut| cluster.act(cut));
     for key in 0..20 {
@@ -27,8 +30,8 @@ fn missing_at(cluster: &Cluster, n: usize) -> usize {
 
 #[test]
 fn a_key_that_nobody_reads_is_repaired() {
-    for versions in [0, 1] {
-        let mut cluster = one_misses_all(&[ON, ("versions", versions)]);
+    for versions in [Versions::Timestamps, Versions::Vectors] {
+        let mut cluster = one_misses_all(Rules { versions, ..anti_entropy(3) });
         assert_eq!(missing_at(&cluster, 2), 20);
         // Every 500 ms each node compares with one of the two others.
         until(&mut cluster, 1_600);
@@ -47,15 +50,15 @@ fn a_key_that_nobody_reads_is_repaired() {
 
 #[test]
 fn without_it_the_copies_stay_different() {
-    let mut cluster = one_misses_all(&[]);
+    let mut cluster = one_misses_all(Rules::defaults(3));
     until(&mut cluster, 20_000);
     assert_eq!(missing_at(&cluster, 2), 20);
 }
 
 #[test]
 fn a_wiped_node_is_filled_again() {
-    for versions in [0, 1] {
-        let mut cluster = one_misses_all(&[ON, ("versions", versions)]);
+    for versions in [Versions::Timestamps, Versions::Vectors] {
+        let mut cluster = one_misses_all(Rules { versions, ..anti_entropy(3) });
         at(&mut cluster, 2_000, &Action::Wipe(NodeId(0)));
         at(&mut cluster, 2_100, &Action::Restart(NodeId(0)));
         assert_eq!(missing_at(&cluster, 0), 20);
@@ -74,7 +77,7 @@ fn a_wiped_node_is_filled_again() {
 fn only_what_differs_is_exchanged() {
     let mut setup = line(&[0, 100, 200]);
     setup.keys = 1_000;
-    let mut cluster = start::<Quorum>(&setup, &[ON]);
+    let mut cluster = start::<Quorum>(&setup, anti_entropy(3));
     for key in 0..1_000 {
         at(&mut cluster, 1 + u64::from(key) * 10, &write(0, Key(key), 1 + u64::from(key)));
     }
@@ -98,7 +101,7 @@ fn one_comparison_serves_both_sides() {
     for seed in 0..8 {
         let mut setup = line(&[0, 100]);
         setup.seed = seed;
-        let mut cluster = start::<Quorum>(&setup, &[ON, ("short", 1)]);
+        let mut cluster = start::<Quorum>(&setup, Rules { short: MissedQuorum::Accept, ..anti_entropy(2) });
         cut_off(&[0], 2).iter().for_each(|cut| cluster.act(cut));
         for (client, key) in [(0, 0), (1, 1), (0, 2), (1, 2)] {
             at(&mut cluster, 10, &write(client, Key(key), 1 + u64::from(client)));
@@ -120,7 +123,8 @@ fn one_comparison_serves_both_sides() {
 /// its own.
 #[test]
 fn a_node_is_given_only_its_own_keys() {
-    let mut cluster = start::<Quorum>(&line(&[0, 100, 200, 300, 400]), &[ON, ("n", 3), ("w", 1)]);
+    let mut cluster =
+        start::<Quorum>(&line(&[0, 100, 200, 300, 400]), Rules { n: 3, w: 1, ..anti_entropy(5) });
     until(&mut cluster, 1);
     cut_off(&[0, 1, 2, 3, 4], 5).iter().for_each(|cut| cluster.act(cut));
     for key in 0..30 {

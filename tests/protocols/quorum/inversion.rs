@@ -8,17 +8,17 @@
 //! leaderless store at once, the atomic register after it has asked for tags, which it does again at 201 ms.
 
 use netsplit_checkers::{Input, Observations, Verdict};
-use netsplit_protocols::atomic_register::{AtomicRegister, Flaw};
-use netsplit_protocols::quorum::Quorum;
+use netsplit_protocols::atomic_register::{self, AtomicRegister, Flaw, WriteBack};
+use netsplit_protocols::quorum::{Contacted, Quorum, ReadRepair, Rules};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
-use netsplit_sim::protocol::Protocol;
+use netsplit_sim::protocol::{Protocol, Settings};
 
 use super::{K, at, line, node, outcome, read, sent, start, until, values, write};
 
 /// n1 and n2 are 2.1 ms apart, n2 and n3 3.1 ms, n1 and n3 5.1 ms.
-fn run<P: Protocol>(changed: &[(&str, u64)]) -> Cluster {
-    let mut cluster = start::<P>(&line(&[0, 400, 1_000]), changed);
+fn run<P: Protocol>(settings: impl Settings) -> Cluster {
+    let mut cluster = start::<P>(&line(&[0, 400, 1_000]), settings);
     let one_way = [Action::CutOneWay(node(0), node(1)), Action::CutOneWay(node(0), node(2))];
     let mut mute = |from_ms, until_ms, action: Option<Action>| {
         one_way.iter().for_each(|cut| at(&mut cluster, from_ms, cut));
@@ -44,18 +44,20 @@ fn is_linearizable(machine: &Cluster) -> bool {
     }
 }
 
-const MAJORITIES: [(&str, u64); 3] = [("r", 2), ("w", 2), ("repair", 1)];
+fn majorities(repair: ReadRepair) -> Rules {
+    Rules { r: 2, w: 2, repair, ..Rules::defaults(3) }
+}
 
 #[test]
 fn overlapping_quorums_show_the_newer_value_first_and_the_older_one_after_it() {
-    let store = run::<Quorum>(&MAJORITIES);
+    let store = run::<Quorum>(majorities(ReadRepair::Off));
     assert_eq!((values(&store, 1), values(&store, 2)), (vec![7], vec![]));
     assert!(!is_linearizable(&store));
 }
 
 #[test]
 fn a_read_that_writes_back_is_never_followed_by_an_older_one() {
-    let register = run::<AtomicRegister>(&[]);
+    let register = run::<AtomicRegister>(atomic_register::Settings::defaults(3));
     assert_eq!((values(&register, 1), values(&register, 2)), (vec![7], vec![7]));
     assert!(is_linearizable(&register));
 }
@@ -63,8 +65,14 @@ fn a_read_that_writes_back_is_never_followed_by_an_older_one() {
 /// It is the writing back that does it: without it, the same script has the same end as with plain quorums.
 #[test]
 fn without_writing_back_the_register_is_no_better() {
-    let off = run::<AtomicRegister>(&[("write_back", 1)]);
-    let bug = run::<AtomicRegister>(&[("flaw", Flaw::NeverWritesBack as u64)]);
+    let off = run::<AtomicRegister>(atomic_register::Settings {
+        write_back: WriteBack::Off,
+        ..Settings::defaults(3)
+    });
+    let bug = run::<AtomicRegister>(atomic_register::Settings {
+        flaw: Flaw::NeverWritesBack,
+        ..Settings::defaults(3)
+    });
     assert_eq!((values(&off, 1), values(&off, 2)), (vec![7], vec![]));
     assert_eq!((values(&bug, 1), values(&bug, 2)), (vec![7], vec![]));
     assert!(!is_linearizable(&off) && !is_linearizable(&bug));
@@ -73,7 +81,7 @@ fn without_writing_back_the_register_is_no_better() {
 /// Read repair hides it here, as it comes soon enough after the first read; the swarm shows that it does not always.
 #[test]
 fn read_repair_may_come_in_time() {
-    let store = run::<Quorum>(&MAJORITIES[..2]);
+    let store = run::<Quorum>(majorities(ReadRepair::On));
     assert_eq!((values(&store, 1), values(&store, 2)), (vec![7], vec![7]));
 }
 
@@ -82,13 +90,13 @@ fn read_repair_may_come_in_time() {
 #[test]
 fn messages_are_as_many_as_the_papers_say() {
     let setup = line(&[0, 100, 200, 300, 400]);
-    let mut store = start::<Quorum>(&setup, &[("r", 3), ("w", 3)]);
+    let mut store = start::<Quorum>(&setup, Rules { r: 3, w: 3, ..Rules::defaults(5) });
     at(&mut store, 1, &write(0, K, 7));
     at(&mut store, 50, &read(0, K));
     until(&mut store, 100);
     let of_store = ["Store", "Stored", "Fetch", "Fetched"].map(|kind| sent(&store, kind));
     assert_eq!(of_store, [4, 4, 4, 4]);
-    let mut register = start::<AtomicRegister>(&setup, &[]);
+    let mut register = start::<AtomicRegister>(&setup, atomic_register::Settings::defaults(5));
     at(&mut register, 1, &write(0, K, 7));
     until(&mut register, 50);
     let kinds = ["Query", "Holds", "Store", "Stored"];
@@ -96,7 +104,8 @@ fn messages_are_as_many_as_the_papers_say() {
     at(&mut register, 50, &read(4, K));
     until(&mut register, 100);
     assert_eq!(kinds.map(|kind| sent(&register, kind)), [8, 8, 4, 4], "a fast read");
-    let mut minimum = start::<Quorum>(&setup, &[("r", 3), ("w", 3), ("ask", 1)]);
+    let mut minimum =
+        start::<Quorum>(&setup, Rules { r: 3, w: 3, ask: Contacted::Minimum, ..Rules::defaults(5) });
     at(&mut minimum, 1, &write(0, K, 7));
     at(&mut minimum, 50, &read(0, K));
     until(&mut minimum, 99);
@@ -106,7 +115,10 @@ fn messages_are_as_many_as_the_papers_say() {
 /// Who asks only the minimum asks the others when one of those is silent.
 #[test]
 fn silence_makes_the_minimum_more() {
-    let mut store = start::<Quorum>(&line(&[0, 100, 200]), &[("r", 2), ("w", 2), ("ask", 1)]);
+    let mut store = start::<Quorum>(
+        &line(&[0, 100, 200]),
+        Rules { r: 2, w: 2, ask: Contacted::Minimum, ..Rules::defaults(3) },
+    );
     // The coordinator asks one of the two others; whichever it is, both are tried in turn.
     for (down, begin) in [(1, 0), (2, 1_000)] {
         at(&mut store, begin, &Action::Crash(netsplit_sim::ids::NodeId(down)));

@@ -13,10 +13,11 @@ use netsplit_sim::cluster::{Cluster, Progress};
 use netsplit_sim::frame::{Frame, TableView};
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId, Value};
-use netsplit_sim::protocol::Protocol;
+use netsplit_sim::protocol::{Protocol, Settings};
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
+use netsplit_tests::clusters::configuration;
 
 const K: Key = Key(0);
 
@@ -56,20 +57,9 @@ fn line(kilometres: &[i32]) -> Setup {
     }
 }
 
-/// The default parameters but for some, by their names.
-fn parameters<P: Protocol>(nodes: u16, changed: &[(&str, u64)]) -> Vec<u64> {
-    let about = P::about();
-    assert!(changed.iter().all(|(id, _)| about.parameters.iter().any(|parameter| parameter.id == *id)));
-    (about.parameters.iter())
-        .map(|parameter| {
-            let given = changed.iter().find(|(id, _)| *id == parameter.id);
-            given.map_or_else(|| parameter.range.default_value(nodes), |(_, value)| *value)
-        })
-        .collect()
-}
-
-fn start<P: Protocol>(setup: &Setup, changed: &[(&str, u64)]) -> Cluster {
-    Cluster::new::<P>(setup, &parameters::<P>(setup.nodes.len() as u16, changed))
+/// `settings` are the quorum's [`netsplit_protocols::quorum::Rules`], or the register's settings.
+fn start<P: Protocol>(setup: &Setup, settings: impl Settings) -> Cluster {
+    Cluster::new::<P>(setup, &configuration(&settings))
 }
 
 fn ms(ms: u64) -> Time {

@@ -1,12 +1,12 @@
 //! Requests that reach a coordinator twice, and requests that are refused.
 
-use netsplit_protocols::atomic_register::AtomicRegister;
-use netsplit_protocols::quorum::Quorum;
+use netsplit_protocols::atomic_register::{self, AtomicRegister};
+use netsplit_protocols::quorum::{Quorum, Rules, Versions};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, NodeId, Value};
-use netsplit_sim::protocol::Protocol;
+use netsplit_sim::protocol::{Protocol, Settings};
 use netsplit_sim::random::Jitter;
 use netsplit_sim::setup::{LinkQuality, LinkSetup};
 use netsplit_sim::time::Span;
@@ -16,14 +16,14 @@ use super::{K, at, copies, cut_off, line, noted, outcome, read, start, until, va
 
 /// One node. The first client's answer is lost and it asks again, after the second client has written; in between the
 /// node may crash.
-fn asked_twice<P: Protocol>(changed: &[(&str, u64)], crash: bool) -> Cluster {
+fn asked_twice<P: Protocol>(settings: impl Settings, crash: bool) -> Cluster {
     let mut setup = line(&[0]);
     let mut second = setup.clients[0].clone();
     second.name = "c2".to_owned();
     setup.clients[0].timeout = Span::from_ms(50);
     setup.clients[0].retries = 1;
     setup.clients.push(second);
-    let mut cluster = start::<P>(&setup, changed);
+    let mut cluster = start::<P>(&setup, settings);
     at(&mut cluster, 1, &Action::CutOneWay(NodeId(0).into(), ClientId(0).into()));
     cluster.act(&write(0, K, 7));
     at(&mut cluster, 20, &Action::HealAll);
@@ -40,16 +40,16 @@ fn asked_twice<P: Protocol>(changed: &[(&str, u64)], crash: bool) -> Cluster {
 
 #[test]
 fn a_write_that_is_asked_for_twice_is_made_once() {
-    fn check<P: Protocol>(changed: &[(&str, u64)]) {
+    fn check<P: Protocol>(settings: impl Settings) {
         for crash in [false, true] {
-            let cluster = asked_twice::<P>(changed, crash);
+            let cluster = asked_twice::<P>(settings.clone(), crash);
             assert_eq!(outcome(&cluster, 0), Outcome::Written, "the second attempt is answered");
             assert_eq!(copies(&cluster, K), [[8]], "and brings nothing back");
         }
     }
-    check::<Quorum>(&[]);
-    check::<Quorum>(&[("versions", 1)]);
-    check::<AtomicRegister>(&[]);
+    check::<Quorum>(Rules::defaults(1));
+    check::<Quorum>(Rules { versions: Versions::Vectors, ..Rules::defaults(1) });
+    check::<AtomicRegister>(atomic_register::Settings::defaults(1));
 }
 
 /// A write that was refused stays without effect, even if a second copy of the request comes later.
@@ -62,7 +62,10 @@ fn what_was_refused_is_not_written_after_all() {
     let mut late = 0;
     for seed in 0..20 {
         setup.seed = seed;
-        let mut cluster = start::<AtomicRegister>(&setup, &[("timeout", 50_000_000)]);
+        let mut cluster = start::<AtomicRegister>(
+            &setup,
+            atomic_register::Settings { timeout: Span::from_ms(50), ..Settings::defaults(3) },
+        );
         cut_off(&[0], 3).iter().for_each(|cut| cluster.act(cut));
         at(&mut cluster, 1, &write(0, K, 7));
         while noted(&cluster, "coordinator gave up") == 0 {
@@ -94,7 +97,10 @@ fn a_sibling_that_was_refused_is_not_made_after_all() {
     let mut late = 0;
     for seed in 0..20 {
         setup.seed = seed;
-        let mut cluster = start::<Quorum>(&setup, &[("versions", 1)]);
+        let mut cluster = start::<Quorum>(
+            &setup,
+            Rules { versions: Versions::Vectors, ..Rules::defaults(setup.nodes.len() as u16) },
+        );
         for client in 0..17 {
             at(&mut cluster, 10 + 10 * u64::from(client), &write(client, K, u64::from(client) + 1));
         }
@@ -124,25 +130,25 @@ fn requests(machine: &Cluster) -> usize {
 /// Every message arrives twice. A replica that answers twice counts once.
 #[test]
 fn a_replica_that_answers_twice_counts_once() {
-    fn check<P: Protocol>(changed: &[(&str, u64)], down: &[u16]) {
+    fn check<P: Protocol>(settings: impl Settings, down: &[u16]) {
         let mut setup = line(&[0, 100, 200]);
         setup.network.duplicate = 1.0;
-        let mut cluster = start::<P>(&setup, changed);
+        let mut cluster = start::<P>(&setup, settings);
         down.iter().for_each(|&n| cluster.act(&Action::Crash(NodeId(n))));
         at(&mut cluster, 1, &write(0, K, 7));
         at(&mut cluster, 1_500, &read(0, K));
         until(&mut cluster, 4_000);
         assert!(!outcome(&cluster, 0).is_success() && !outcome(&cluster, 1).is_success());
     }
-    check::<Quorum>(&[("r", 3), ("w", 3)], &[2]);
-    check::<Quorum>(&[("r", 3), ("w", 3), ("versions", 1)], &[2]);
-    check::<AtomicRegister>(&[], &[1, 2]);
+    check::<Quorum>(Rules { r: 3, w: 3, ..Rules::defaults(3) }, &[2]);
+    check::<Quorum>(Rules { r: 3, w: 3, versions: Versions::Vectors, ..Rules::defaults(3) }, &[2]);
+    check::<AtomicRegister>(atomic_register::Settings::defaults(3), &[1, 2]);
 }
 
 #[test]
 fn what_needs_agreement_is_refused_by_name() {
     fn check<P: Protocol>() {
-        let mut cluster = start::<P>(&line(&[0, 10, 20]), &[]);
+        let mut cluster = start::<P>(&line(&[0, 10, 20]), P::Settings::defaults(3));
         let value = Value(1);
         let calls = [
             Call::Cas { key: K, from: None, to: value },
@@ -155,7 +161,9 @@ fn what_needs_agreement_is_refused_by_name() {
         }
         at(&mut cluster, 50, &read(1, K));
         until(&mut cluster, 100);
-        assert!((0..4).all(|i| matches!(outcome(&cluster, i), Outcome::Refused(why) if why.len() > 20)));
+        assert!(
+            (0..4).all(|i| matches!(outcome(&cluster, i), Outcome::Refused(why) if why.text().len() > 20))
+        );
         assert!(values(&cluster, 4).is_empty());
     }
     check::<Quorum>();

@@ -1,20 +1,26 @@
 //! Sloppy quorums and hinted handoff: fallback nodes take the writes of replicas that don't respond.
 
-use netsplit_protocols::quorum::{Flaw, Quorum};
+use netsplit_protocols::guarantees::Guarantees;
+use netsplit_protocols::quorum::{Flaw, Quorum, Rules, Settings, Sloppy};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::Settings as _;
+use netsplit_sim::regions::Regions;
 
 use super::{K, at, copies, cut_off, line, noted, outcome, read, sent, start, table, until, values, write};
 
 const NODES: u16 = 5;
 const FIVE: [i32; 5] = [0, 200, 400, 600, 800];
-const SLOPPY: [(&str, u64); 4] = [("n", 3), ("r", 2), ("w", 2), ("sloppy", 1)];
+
+fn rules(sloppy: Sloppy) -> Rules {
+    Rules { n: 3, r: 2, w: 2, sloppy, ..Rules::defaults(NODES) }
+}
 
 /// The nodes clockwise from the place of the key: three owners, then the two others.
 fn ring() -> [u16; 5] {
-    let mut cluster = start::<Quorum>(&line(&FIVE), &[("n", 1), ("w", 1)]);
+    let mut cluster = start::<Quorum>(&line(&FIVE), Rules { n: 1, w: 1, ..Rules::defaults(NODES) });
     at(&mut cluster, 1, &write(0, K, 1));
     until(&mut cluster, 100);
     let first =
@@ -23,9 +29,9 @@ fn ring() -> [u16; 5] {
 }
 
 /// Two of three owners are cut off while the third coordinates a write; they come back at 1,000 ms.
-fn write_without_two_owners(changed: &[(&str, u64)]) -> Cluster {
+fn write_without_two_owners(rules: Rules) -> Cluster {
     let [first, second, third, ..] = ring();
-    let mut cluster = start::<Quorum>(&line(&FIVE), changed);
+    let mut cluster = start::<Quorum>(&line(&FIVE), rules);
     until(&mut cluster, 1);
     cut_off(&[second, third], NODES).iter().for_each(|action| cluster.act(action));
     at(&mut cluster, 2, &write(first, K, 7));
@@ -36,7 +42,7 @@ fn write_without_two_owners(changed: &[(&str, u64)]) -> Cluster {
 #[test]
 fn a_key_is_on_n_nodes_clockwise_from_its_place() {
     let [first, second, third, ..] = ring();
-    let mut cluster = start::<Quorum>(&line(&FIVE), &SLOPPY);
+    let mut cluster = start::<Quorum>(&line(&FIVE), rules(Sloppy::On));
     // Whoever coordinates, of the list or not, the same nodes hold it.
     for client in 0..NODES {
         at(&mut cluster, 1 + 50 * u64::from(client), &write(client, K, u64::from(client) + 1));
@@ -51,7 +57,7 @@ fn a_key_is_on_n_nodes_clockwise_from_its_place() {
 #[test]
 fn stand_ins_keep_a_write_and_hand_it_over_when_the_owner_is_back() {
     let [first, second, third, fourth, fifth] = ring();
-    let mut cluster = write_without_two_owners(&SLOPPY);
+    let mut cluster = write_without_two_owners(rules(Sloppy::On));
     assert_eq!(outcome(&cluster, 0), Outcome::Written);
     assert_eq!((noted(&cluster, "sloppy write"), noted(&cluster, "hint stored")), (1, 2));
     // A stand-in keeps it apart: its own copy does not show the key.
@@ -76,7 +82,7 @@ fn stand_ins_keep_a_write_and_hand_it_over_when_the_owner_is_back() {
 /// While the owner is silent, the stand-in asks it ever less often, up to every 1.6 s.
 #[test]
 fn handing_over_backs_off() {
-    let mut cluster = write_without_two_owners(&SLOPPY);
+    let mut cluster = write_without_two_owners(rules(Sloppy::On));
     until(&mut cluster, 60_000);
     let tries = sent(&cluster, "Handoff");
     assert!((70..90).contains(&tries), "{tries} in a minute, by two stand-ins");
@@ -84,7 +90,7 @@ fn handing_over_backs_off() {
 
 #[test]
 fn a_strict_quorum_can_not_say_that_it_was_written() {
-    let cluster = write_without_two_owners(&SLOPPY[..3]);
+    let cluster = write_without_two_owners(rules(Sloppy::Off));
     assert!(matches!(outcome(&cluster, 0), Outcome::Unknown(_)));
     assert_eq!(noted(&cluster, "coordinator gave up"), 1);
 }
@@ -93,24 +99,23 @@ fn a_strict_quorum_can_not_say_that_it_was_written() {
 #[test]
 fn with_stand_ins_overlapping_quorums_promise_nothing() {
     let [_, second, third, ..] = ring();
-    let mut cluster = write_without_two_owners(&SLOPPY);
+    let mut cluster = write_without_two_owners(rules(Sloppy::On));
     let [a, b] = [second, third].map(|n| NodeId(n).into());
     cluster.act(&Action::Heal(a, b));
     at(&mut cluster, 1_000, &read(second, K));
     until(&mut cluster, 1_300);
     assert_eq!(outcome(&cluster, 0), Outcome::Written);
     assert!(values(&cluster, 1).is_empty());
-    let promised =
-        |changed| netsplit_protocols::quorum::contract(&super::parameters::<Quorum>(NODES, changed), NODES);
-    assert!(promised(&SLOPPY).promises.is_empty());
-    assert_eq!(promised(&SLOPPY[..3]).promises.len(), 2);
+    let promised = |rules| Settings { rules, regions: Regions::default() }.contract(NODES);
+    assert!(promised(rules(Sloppy::On)).promises.is_empty());
+    assert_eq!(promised(rules(Sloppy::Off)).promises.len(), 2);
 }
 
 /// A reader on the side of the stand-ins finds there what the owners can't tell.
 #[test]
 fn a_read_asks_the_stand_ins_too() {
     let [first, _, _, fourth, _] = ring();
-    let mut cluster = write_without_two_owners(&SLOPPY);
+    let mut cluster = write_without_two_owners(rules(Sloppy::On));
     // Now the third owner goes as well.
     cluster.act(&Action::Crash(NodeId(first)));
     at(&mut cluster, 1_000, &read(fourth, K));
@@ -122,8 +127,7 @@ fn a_read_asks_the_stand_ins_too() {
 #[test]
 fn a_stand_in_that_forgets_too_early_loses_the_write() {
     let [_, second, third, fourth, fifth] = ring();
-    let mut cluster =
-        write_without_two_owners(&[&SLOPPY[..], &[("flaw", Flaw::ForgetsHintsEarly as u64)]].concat());
+    let mut cluster = write_without_two_owners(Rules { flaw: Flaw::ForgetsHintsEarly, ..rules(Sloppy::On) });
     at(&mut cluster, 1_000, &Action::HealAll);
     until(&mut cluster, 5_000);
     for n in [second, third, fourth, fifth] {

@@ -1,15 +1,18 @@
 //! Timestamps, which lose writes when clocks differ, and version vectors, which keep both.
 
-use netsplit_protocols::quorum::Quorum;
+use netsplit_protocols::quorum::{MissedQuorum, Quorum, ReadRepair, Refusal, Rules, Versions};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::Settings as _;
 use netsplit_sim::setup::Setup;
 
 use super::{K, at, copies, cut_off, line, noted, outcome, read, start, table, until, values, write};
 
-const VECTORS: (&str, u64) = ("versions", 1);
+fn vectors(nodes: u16) -> Rules {
+    Rules { versions: Versions::Vectors, ..Rules::defaults(nodes) }
+}
 
 /// n2's clock is half a second behind.
 fn skewed() -> Setup {
@@ -19,8 +22,8 @@ fn skewed() -> Setup {
 }
 
 /// The first client writes through n1, then the second through n2, then the third reads.
-fn one_after_the_other(setup: &Setup, changed: &[(&str, u64)]) -> Cluster {
-    let mut cluster = start::<Quorum>(setup, changed);
+fn one_after_the_other(setup: &Setup, rules: Rules) -> Cluster {
+    let mut cluster = start::<Quorum>(setup, rules);
     at(&mut cluster, 1_000, &write(0, K, 7));
     at(&mut cluster, 1_100, &write(1, K, 8));
     at(&mut cluster, 1_200, &read(2, K));
@@ -31,16 +34,16 @@ fn one_after_the_other(setup: &Setup, changed: &[(&str, u64)]) -> Cluster {
 
 #[test]
 fn a_slow_clock_loses_an_acknowledged_write() {
-    let true_clocks = one_after_the_other(&line(&[0, 100, 200]), &[]);
+    let true_clocks = one_after_the_other(&line(&[0, 100, 200]), Rules::defaults(3));
     assert_eq!(values(&true_clocks, 2), [8]);
-    let skewed = one_after_the_other(&skewed(), &[]);
+    let skewed = one_after_the_other(&skewed(), Rules::defaults(3));
     assert_eq!(values(&skewed, 2), [7], "the second write is gone, though it was acknowledged");
     assert_eq!(copies(&skewed, K), [[7], [7], [7]]);
 }
 
 #[test]
 fn vectors_keep_both() {
-    let cluster = one_after_the_other(&skewed(), &[VECTORS]);
+    let cluster = one_after_the_other(&skewed(), vectors(3));
     assert_eq!(values(&cluster, 2), [7, 8]);
     assert!(matches!(outcome(&cluster, 2), Outcome::Values(_)));
     assert_eq!(noted(&cluster, "siblings made"), 3);
@@ -50,7 +53,7 @@ fn vectors_keep_both() {
 
 #[test]
 fn a_client_that_has_seen_the_siblings_resolves_them() {
-    let mut cluster = one_after_the_other(&skewed(), &[VECTORS]);
+    let mut cluster = one_after_the_other(&skewed(), vectors(3));
     at(&mut cluster, 1_400, &write(2, K, 9));
     at(&mut cluster, 1_500, &read(0, K));
     until(&mut cluster, 1_600);
@@ -67,7 +70,7 @@ fn a_client_that_has_seen_the_siblings_resolves_them() {
 /// A client's own later write replaces its earlier one without a read in between: the answer told it the dot.
 #[test]
 fn a_client_supersedes_its_own_write() {
-    let mut cluster = start::<Quorum>(&line(&[0, 100, 200]), &[VECTORS]);
+    let mut cluster = start::<Quorum>(&line(&[0, 100, 200]), vectors(3));
     for (i, at_ms) in (1..=5).map(|i| (i, i * 100)) {
         at(&mut cluster, at_ms, &write(0, K, i));
     }
@@ -81,7 +84,7 @@ fn a_client_supersedes_its_own_write() {
 fn concurrent_writes_through_one_node_are_siblings() {
     let mut setup = line(&[0, 100, 200]);
     setup.clients[1].home = setup.clients[0].home;
-    let mut cluster = start::<Quorum>(&setup, &[VECTORS]);
+    let mut cluster = start::<Quorum>(&setup, vectors(3));
     for (client, value) in [(0, 1), (1, 2), (1, 3)] {
         at(&mut cluster, 100 * value, &write(client, K, value));
     }
@@ -94,8 +97,8 @@ fn concurrent_writes_through_one_node_are_siblings() {
 /// While the nodes can't reach each other each takes writes; together they are siblings, and a read finds all.
 #[test]
 fn both_sides_of_a_cut_write_and_nothing_is_lost() {
-    let changed = [VECTORS, ("short", 1), ("anti_entropy", 1)];
-    let mut cluster = start::<Quorum>(&line(&[0, 100, 200]), &changed);
+    let rules = Rules { short: MissedQuorum::Accept, anti_entropy: true, ..vectors(3) };
+    let mut cluster = start::<Quorum>(&line(&[0, 100, 200]), rules);
     until(&mut cluster, 1);
     cut_off(&[0, 1, 2], 3).iter().for_each(|cut| cluster.act(cut));
     for client in 0..3 {
@@ -109,8 +112,8 @@ fn both_sides_of_a_cut_write_and_nothing_is_lost() {
 /// A node that does not hold the key passes the write on, and on to the next if the first is silent.
 #[test]
 fn a_write_is_passed_on_to_a_node_that_holds_the_key() {
-    let changed = [VECTORS, ("n", 2), ("w", 1), ("r", 1)];
-    let mut cluster = start::<Quorum>(&line(&[0, 100, 200, 300, 400]), &changed);
+    let rules = Rules { n: 2, w: 1, r: 1, ..vectors(5) };
+    let mut cluster = start::<Quorum>(&line(&[0, 100, 200, 300, 400]), rules);
     for client in 0..5 {
         let at_ms = 100 + 200 * u64::from(client);
         at(&mut cluster, at_ms, &read(client, K));
@@ -138,7 +141,7 @@ fn a_write_is_passed_on_to_a_node_that_holds_the_key() {
 fn a_wiped_node_does_not_make_a_dot_twice() {
     let mut setup = line(&[0, 100, 200]);
     setup.clients[1].home = setup.clients[0].home;
-    let mut cluster = start::<Quorum>(&setup, &[VECTORS, ("repair", 1)]);
+    let mut cluster = start::<Quorum>(&setup, Rules { repair: ReadRepair::Off, ..vectors(3) });
     at(&mut cluster, 100, &write(0, K, 7));
     at(&mut cluster, 200, &Action::Wipe(NodeId(0)));
     at(&mut cluster, 201, &Action::Restart(NodeId(0)));
@@ -158,7 +161,7 @@ fn the_seventeenth_sibling_is_refused() {
         client.name = format!("c{}", c + 1);
         setup.clients.push(client);
     }
-    let mut cluster = start::<Quorum>(&setup, &[VECTORS]);
+    let mut cluster = start::<Quorum>(&setup, vectors(1));
     for client in 0..17 {
         at(&mut cluster, 10 + 10 * u64::from(client), &write(client, K, u64::from(client) + 1));
     }
@@ -167,7 +170,7 @@ fn the_seventeenth_sibling_is_refused() {
     at(&mut cluster, 220, &read(0, K));
     until(&mut cluster, 300);
     assert!((0..16).all(|i| outcome(&cluster, i) == Outcome::Written));
-    assert!(matches!(outcome(&cluster, 16), Outcome::Refused(why) if why.contains("siblings")));
+    assert_eq!(outcome(&cluster, 16), Outcome::Refused(Refusal::TooManySiblings.reason()));
     assert_eq!(values(&cluster, 17), (1..=16).collect::<Vec<u64>>());
     assert_eq!(values(&cluster, 19), [99], "who has read them all may write");
 }

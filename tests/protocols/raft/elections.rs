@@ -1,15 +1,16 @@
 //! Elections against what is published: the share of split votes against the closed form of the thesis, and
 //! the time without a leader against figure 16 of the paper.
 
-use netsplit_protocols::raft::{Role, note};
+use netsplit_protocols::raft::{Note, Role, Settings};
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::{Frame, Leaderless};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::time::{Span, Time};
 use netsplit_test_seeds::scaled;
+use netsplit_tests::clusters::configuration;
 
-use super::{Lab, MS, defaults, parameter, parameters, room};
+use super::{Lab, defaults, room};
 
 /// The share of elections that split: of `live` servers out of `nodes`, at least as many time out within one
 /// latency of the first that nobody is left a majority. `latency` is a share of the spread.
@@ -23,18 +24,20 @@ fn split_votes(latency: f64, live: u32, nodes: u32) -> f64 {
 /// Whether the first election of a cluster with these servers down ends without a leader.
 fn splits(seed: u64, nodes: u16, down: u16, spread_ms: u64) -> bool {
     let setup = room(seed, nodes, 1);
-    let parameters = parameters(
-        nodes,
-        &[(parameter::TIMEOUT, 1_000 * MS), (parameter::SPREAD, spread_ms * MS), (parameter::PRE_VOTE, 0)],
-    );
-    let mut lab = Lab::new(&setup, &parameters);
+    let settings = Settings {
+        timeout: Span::from_ms(1_000),
+        spread: Span::from_ms(spread_ms),
+        prevote: false,
+        ..defaults(nodes)
+    };
+    let mut lab = Lab::new(&setup, &settings);
     for node in 0..down {
         lab.act(Action::Crash(NodeId(node)));
     }
     // The first votes are all counted before anybody's second timeout.
     lab.run(1_000 + spread_ms + 10);
     assert!((down..nodes).any(|node| lab.raft(node).term() == 1), "an election took place");
-    lab.noted(note::LEADER) == 0
+    lab.noted(Note::BecameLeader) == 0
 }
 
 #[test]
@@ -72,22 +75,19 @@ fn downtime_ms(seed: u64, timeout_ms: u64, spread_us: u64) -> f64 {
     for node in &mut setup.nodes {
         node.fsync = Span::from_us(800);
     }
-    let timeout = timeout_ms * MS;
-    let parameters = parameters(
-        5,
-        &[
-            (parameter::TIMEOUT, timeout),
-            (parameter::SPREAD, spread_us * 1_000),
-            (parameter::HEARTBEAT, timeout / 2),
-            (parameter::PRE_VOTE, 0),
-        ],
-    );
+    let timeout = Span::from_ms(timeout_ms).0;
+    let settings = Settings {
+        timeout: Span(timeout),
+        spread: Span::from_us(spread_us),
+        heartbeat: Span(timeout / 2),
+        prevote: false,
+        ..defaults(5)
+    };
     // To have a leader at the start at all, the spread comes later.
-    let mut first = parameters.clone();
-    first[parameter::SPREAD] = timeout;
+    let first = Settings { spread: Span(timeout), ..settings };
     let mut lab = Lab::new(&setup, &first);
     let leader = lab.elect();
-    lab.act(Action::Configure(None, parameters));
+    lab.act(Action::Configure(None, configuration(&settings)));
     lab.run(2 * timeout_ms);
     let mut random = stream(seed, Purpose::Faults, 3, 0);
     let more = Time(lab.now().0 + random.below(timeout / 2));
@@ -133,7 +133,7 @@ fn more_randomness_elects_sooner_and_with_a_shorter_tail() {
 #[test]
 fn a_server_that_was_cut_off_disturbs_nobody_with_pre_vote() {
     for pre_vote in [true, false] {
-        let given = parameters(5, &[(parameter::PRE_VOTE, u64::from(pre_vote))]);
+        let given = Settings { prevote: pre_vote, ..defaults(5) };
         let mut lab = Lab::new(&room(4, 5, 1), &given);
         let leader = lab.elect();
         let away = (leader + 1) % 5;
@@ -142,10 +142,10 @@ fn a_server_that_was_cut_off_disturbs_nobody_with_pre_vote() {
         lab.run(3_000);
         let raised = lab.raft(away).term() > term;
         assert_eq!(raised, !pre_vote, "only without pre-vote it raises its term");
-        assert_eq!(lab.noted(note::PRE_VOTE_LOST) > 0, pre_vote);
+        assert_eq!(lab.noted(Note::PreVoteLost) > 0, pre_vote);
         lab.act(Action::HealAll);
         lab.run(2_000);
-        let elections = lab.noted(note::LEADER);
+        let elections = lab.noted(Note::BecameLeader);
         assert_eq!(elections > 1, !pre_vote, "the leader had to go only without pre-vote");
         assert!(lab.leader().is_some());
     }
@@ -154,7 +154,7 @@ fn a_server_that_was_cut_off_disturbs_nobody_with_pre_vote() {
 /// While they hear their leader, servers answer no election: one that hears nobody can't depose it.
 #[test]
 fn a_server_that_hears_no_leader_cannot_depose_it() {
-    let mut lab = Lab::new(&room(5, 5, 1), &parameters(5, &[(parameter::PRE_VOTE, 0)]));
+    let mut lab = Lab::new(&room(5, 5, 1), &without_pre_vote());
     let leader = lab.elect();
     let deaf = (leader + 1) % 5;
     let term = lab.raft(leader).term();
@@ -169,21 +169,20 @@ fn a_server_that_hears_no_leader_cannot_depose_it() {
 /// A leader that can be heard but hears nobody would lead for ever, and commit nothing.
 #[test]
 fn a_leader_that_hears_no_majority_steps_down() {
-    let mut lab = Lab::new(&room(6, 5, 1), &parameters(5, &[]));
+    let mut lab = Lab::new(&room(6, 5, 1), &defaults(5));
     let leader = lab.elect();
     for other in (0..5).filter(|&other| other != leader) {
         lab.act(Action::CutOneWay(NodeId(other).into(), NodeId(leader).into()));
     }
     assert!(lab.run_until(2_000, |lab| lab.leader().is_some_and(|new| new != leader)));
-    assert_eq!(lab.noted(note::NO_QUORUM), 1);
+    assert_eq!(lab.noted(Note::LostMajority), 1);
     let write = lab.write(0, 3);
     assert!(lab.done(write).is_success());
 }
 
-/// A cluster of five without pre-vote, and without the given one of what keeps servers calm if `calm` is not set.
-fn plain(seed: u64, switch: usize, calm: bool) -> Lab {
-    let given = [(parameter::PRE_VOTE, 0), (switch, u64::from(calm))];
-    Lab::new(&room(seed, 5, 5), &parameters(5, &given))
+/// The settings of five servers without pre-vote.
+fn without_pre_vote() -> Settings {
+    Settings { prevote: false, ..defaults(5) }
 }
 
 /// Every server misses one other, so that whoever leads is missed by somebody. Where servers vote although they hear their
@@ -191,14 +190,14 @@ fn plain(seed: u64, switch: usize, calm: bool) -> Lab {
 #[test]
 fn without_the_rule_on_votes_a_server_that_misses_the_leader_deposes_it_again_and_again() {
     let elections = |calm| {
-        let mut lab = plain(21, parameter::KEEP_LEADER, calm);
+        let mut lab = Lab::new(&room(21, 5, 5), &Settings { keep_leader: calm, ..without_pre_vote() });
         for (a, b) in [(0, 1), (2, 3), (4, 0)] {
             lab.act(Action::Cut(NodeId(a).into(), NodeId(b).into()));
         }
         lab.run(1_000);
-        let before = lab.noted(note::LEADER);
+        let before = lab.noted(Note::BecameLeader);
         lab.run(10_000);
-        lab.noted(note::LEADER) - before
+        lab.noted(Note::BecameLeader) - before
     };
     assert_eq!(elections(true), 0);
     assert!(elections(false) > 10, "{}", elections(false));
@@ -208,14 +207,14 @@ fn without_the_rule_on_votes_a_server_that_misses_the_leader_deposes_it_again_an
 #[test]
 fn a_leader_that_does_not_check_its_majority_holds_everybody_up() {
     for calm in [true, false] {
-        let mut lab = plain(22, parameter::CHECK_QUORUM, calm);
+        let mut lab = Lab::new(&room(22, 5, 5), &Settings { check_quorum: calm, ..without_pre_vote() });
         let leader = lab.elect();
         for other in (0..5).filter(|&other| other != leader) {
             lab.act(Action::CutOneWay(NodeId(other).into(), NodeId(leader).into()));
         }
         lab.run(10_000);
         assert_eq!(lab.leader() == Some(leader), !calm);
-        assert_eq!(lab.noted(note::NO_QUORUM), 1, "it is told once");
+        assert_eq!(lab.noted(Note::LostMajority), 1, "it is told once");
         let write = lab.write((leader + 1) % 5, 3);
         assert_eq!(lab.done(write).is_success(), calm);
         let mut frame = Frame::default();
@@ -253,11 +252,11 @@ fn what_is_said_of_who_can_lead_comes_true() {
         let hopeless =
             matches!(frame.leaderless, Some(Leaderless::NoMajority { .. } | Leaderless::OldLog { .. }));
         seen[usize::from(hopeless)] += 1;
-        let before = lab.noted(note::LEADER);
+        let before = lab.noted(Note::BecameLeader);
         lab.run(3_000);
         lab.cluster.frame(&mut frame);
         if hopeless {
-            assert_eq!(lab.noted(note::LEADER), before, "seed {seed}");
+            assert_eq!(lab.noted(Note::BecameLeader), before, "seed {seed}");
         } else {
             assert_eq!(frame.leaderless, None, "seed {seed}");
         }

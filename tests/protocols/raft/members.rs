@@ -1,12 +1,13 @@
 //! Snapshots, changes of the membership, transfers of leadership, and where requests go.
 
-use netsplit_protocols::raft::{Flaw, Members, Role, What, note};
+use netsplit_protocols::raft::{Command, Flaw, Members, Note, ReadMode, Role, Routing, Settings, What};
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{Key, NodeId, Value};
+use netsplit_sim::protocol::Reason;
 use netsplit_sim::time::Span;
 
-use super::{Lab, by, defaults, endpoint, parameter, parameters, room, tell};
+use super::{Lab, defaults, endpoint, room};
 
 fn value(lab: &Lab, node: u16) -> Option<Value> {
     lab.raft(node).machine().get(Key(0)).map(|cell| cell.value)
@@ -14,7 +15,7 @@ fn value(lab: &Lab, node: u16) -> Option<Value> {
 
 #[test]
 fn a_server_that_is_too_far_behind_gets_the_snapshot() {
-    let mut lab = Lab::new(&room(1, 3, 1), &parameters(3, &[(parameter::SNAPSHOT, 10)]));
+    let mut lab = Lab::new(&room(1, 3, 1), &Settings { snapshot: 10, ..defaults(3) });
     let leader = lab.elect();
     let away = (leader + 1) % 3;
     lab.act(Action::Crash(NodeId(away)));
@@ -22,12 +23,12 @@ fn a_server_that_is_too_far_behind_gets_the_snapshot() {
         let write = lab.write(0, number);
         assert_eq!(lab.done(write), Outcome::Written);
     }
-    assert!(lab.noted(note::SNAPSHOT_TAKEN) >= 4, "two on each of the two");
+    assert!(lab.noted(Note::SnapshotTaken) >= 4, "two on each of the two");
     assert!(lab.raft(leader).disk().log().start() >= 20, "the log begins after the snapshot");
     assert!(lab.raft(leader).disk().log().len() < 10);
     lab.act(Action::Restart(NodeId(away)));
     lab.run(300);
-    assert_eq!(lab.noted(note::SNAPSHOT_INSTALLED), 1);
+    assert_eq!(lab.noted(Note::SnapshotInstalled), 1);
     assert_eq!(value(&lab, away), Some(Value(25)));
     assert_eq!(lab.raft(away).committed(), lab.raft(leader).committed());
     // A snapshot survives the next crash, and the answers that it holds too.
@@ -40,7 +41,7 @@ fn a_server_that_is_too_far_behind_gets_the_snapshot() {
 
 #[test]
 fn a_new_server_is_brought_up_to_date_before_it_counts() {
-    let given = parameters(4, &[(parameter::MEMBERS, 3), (parameter::SNAPSHOT, 10)]);
+    let given = Settings { members: 3, snapshot: 10, ..defaults(4) };
     let mut lab = Lab::new(&room(2, 4, 4), &given);
     let leader = lab.elect();
     for number in 1..=15 {
@@ -51,12 +52,12 @@ fn a_new_server_is_brought_up_to_date_before_it_counts() {
     assert_eq!(value(&lab, 3), None, "a spare node holds nothing");
     assert_eq!(lab.raft(3).role(), Role::Follower, "and stands for nothing");
     // Any server passes the command on.
-    lab.tell((leader + 1) % 3, tell::ADD, 3);
+    lab.tell((leader + 1) % 3, Command::Add, 3);
     let joined = |lab: &Lab| lab.raft(leader).members() == Members::first(4);
     assert!(lab.run_until(1_000, joined));
     assert_eq!(value(&lab, 3), Some(Value(15)), "it had everything when it began to count");
     lab.run(200);
-    assert_eq!(lab.noted(note::JOINING), 1);
+    assert_eq!(lab.noted(Note::Joining), 1);
     assert!((0..4).all(|node| lab.raft(node).members() == Members::first(4)));
     // Three of four are needed now.
     let others: Vec<u16> = (0..4).filter(|&node| node != leader).collect();
@@ -70,25 +71,25 @@ fn a_new_server_is_brought_up_to_date_before_it_counts() {
 
 #[test]
 fn a_server_that_does_not_answer_is_not_added() {
-    let mut lab = Lab::new(&room(3, 4, 1), &parameters(4, &[(parameter::MEMBERS, 3)]));
+    let mut lab = Lab::new(&room(3, 4, 1), &Settings { members: 3, ..defaults(4) });
     let leader = lab.elect();
     lab.act(Action::Crash(NodeId(3)));
-    lab.tell(leader, tell::ADD, 3);
+    lab.tell(leader, Command::Add, 3);
     lab.run(3_000);
-    assert_eq!(lab.noted(note::JOINING_FAILED), 1);
+    assert_eq!(lab.noted(Note::JoiningFailed), 1);
     assert_eq!(lab.raft(leader).members(), Members::first(3));
 }
 
 #[test]
 fn a_removed_follower_no_longer_counts_and_disturbs_nobody() {
-    let mut lab = Lab::new(&room(4, 4, 1), &parameters(4, &[(parameter::PRE_VOTE, 0)]));
+    let mut lab = Lab::new(&room(4, 4, 1), &Settings { prevote: false, ..defaults(4) });
     let leader = lab.elect();
     let gone = (leader + 1) % 4;
-    lab.tell(leader, tell::REMOVE, gone);
+    lab.tell(leader, Command::Remove, gone);
     lab.run(3_000);
     assert!(!lab.raft(leader).members().contains(NodeId(gone)));
     assert_eq!(lab.raft(gone).role(), Role::Follower, "it knows, and stands for nothing");
-    assert_eq!(lab.noted(note::LEADER), 1);
+    assert_eq!(lab.noted(Note::BecameLeader), 1);
     // Two of three are a majority.
     lab.act(Action::Crash(NodeId((leader + 2) % 4)));
     let write = lab.write(0, 9);
@@ -98,11 +99,11 @@ fn a_removed_follower_no_longer_counts_and_disturbs_nobody() {
 
 #[test]
 fn a_leader_that_removes_itself_leads_until_that_is_committed() {
-    let mut lab = Lab::new(&room(5, 3, 2), &parameters(3, &[]));
+    let mut lab = Lab::new(&room(5, 3, 2), &defaults(3));
     let leader = lab.elect();
     let write = lab.write(0, 1);
     lab.done(write);
-    lab.tell(leader, tell::REMOVE, leader);
+    lab.tell(leader, Command::Remove, leader);
     assert!(lab.run_until(1_000, |lab| lab.raft(leader).role() == Role::Follower));
     assert!(lab.run_until(2_000, |lab| lab.leader().is_some_and(|new| new != leader)));
     lab.run(1_000);
@@ -116,28 +117,27 @@ fn a_leader_that_removes_itself_leads_until_that_is_committed() {
 
 #[test]
 fn a_cluster_grows_from_one_and_shrinks_to_one() {
-    let mut lab = Lab::new(&room(6, 3, 1), &parameters(3, &[(parameter::MEMBERS, 1)]));
+    let mut lab = Lab::new(&room(6, 3, 1), &Settings { members: 1, ..defaults(3) });
     assert_eq!(lab.elect(), 0);
     for (command, node, count) in
-        [(tell::ADD, 1, 2), (tell::ADD, 2, 3), (tell::REMOVE, 1, 2), (tell::REMOVE, 2, 1)]
+        [(Command::Add, 1, 2), (Command::Add, 2, 3), (Command::Remove, 1, 2), (Command::Remove, 2, 1)]
     {
         lab.tell(0, command, node);
         assert!(lab.run_until(1_000, |lab| lab.raft(0).members().count() == count), "{count}");
         let write = lab.write(0, u64::from(count));
         assert_eq!(lab.done(write), Outcome::Written);
     }
-    lab.tell(0, tell::REMOVE, 0);
+    lab.tell(0, Command::Remove, 0);
     lab.run(100);
     assert_eq!(lab.raft(0).members().count(), 1, "the last one stays");
-    assert_eq!(lab.noted(note::REFUSED), 1);
+    assert_eq!(lab.noted(Note::Refused), 1);
 }
 
 /// The bug of the thesis's single-server changes: two leaders, one after the other, each append a change to
 /// the same configuration, and neither majority needs a server of the other. A leader that first commits an
 /// entry of its own term can't come into this.
 fn two_changes(flaw: Flaw) -> Lab {
-    let given =
-        parameters(5, &[(parameter::MEMBERS, 4), (parameter::PRE_VOTE, 0), (parameter::FLAW, flaw as u64)]);
+    let given = Settings { members: 4, prevote: false, flaw, ..defaults(5) };
     let mut lab = Lab::new(&room(7, 5, 1), &given);
     let first = lab.elect();
     lab.run(200);
@@ -146,7 +146,7 @@ fn two_changes(flaw: Flaw) -> Lab {
     for &other in &others {
         lab.act(Action::Cut(endpoint(first), endpoint(other)));
     }
-    lab.tell(first, tell::ADD, 4);
+    lab.tell(first, Command::Add, 4);
     lab.run(20);
     lab.cut_off(first);
     // Another is elected by the other three, and removes the first.
@@ -169,7 +169,7 @@ fn a_leader_changes_no_configuration_before_its_term_began() {
         let committed_own =
             lab.raft(second).disk().term_at(lab.raft(second).committed()) == Some(lab.raft(second).term());
         assert!(!committed_own, "it leads, and has committed nothing of its term");
-        lab.tell(second, tell::REMOVE, (second + 1) % 4);
+        lab.tell(second, Command::Remove, (second + 1) % 4);
         lab.run(1);
         lab.raft(second)
             .disk()
@@ -183,41 +183,41 @@ fn a_leader_changes_no_configuration_before_its_term_began() {
 
 #[test]
 fn leadership_is_handed_on_at_once() {
-    let mut lab = Lab::new(&room(8, 5, 2), &parameters(5, &[]));
+    let mut lab = Lab::new(&room(8, 5, 2), &defaults(5));
     let old = lab.elect();
     let new = (old + 2) % 5;
     let told = lab.now();
-    lab.tell(old, tell::TRANSFER, new);
+    lab.tell(old, Command::Transfer, new);
     assert!(lab.run_until(1_000, |lab| lab.leader() == Some(new)));
     // Catch up, tell, ask, vote: a few one-way delays, far less than an election timeout.
     assert!(lab.now().since(told) <= Span::from_ms(8), "{}", lab.now().since(told));
     lab.run(100);
     assert_eq!(lab.raft(old).role(), Role::Follower);
-    assert_eq!((lab.noted(note::TRANSFER), lab.noted(note::SPLIT_VOTE)), (1, 0));
+    assert_eq!((lab.noted(Note::Transfer), lab.noted(Note::SplitVote)), (1, 0));
     let write = lab.write(0, 4);
     assert_eq!(lab.done(write), Outcome::Written);
 }
 
 #[test]
 fn a_transfer_that_fails_is_abandoned_and_the_leader_goes_on() {
-    let mut lab = Lab::new(&room(9, 5, 1), &parameters(5, &[]));
+    let mut lab = Lab::new(&room(9, 5, 1), &defaults(5));
     let leader = lab.elect();
     let target = (leader + 1) % 5;
     lab.act(Action::Crash(NodeId(target)));
-    lab.tell(leader, tell::TRANSFER, target);
+    lab.tell(leader, Command::Transfer, target);
     lab.run(5);
     let write = lab.write(0, 5);
     lab.run(50);
     assert_eq!(lab.outcome(write), Outcome::Pending, "no requests while leadership is handed on");
     assert_eq!(lab.done(write), Outcome::Written, "they wait, and are served after");
-    assert_eq!(lab.noted(note::TRANSFER_ABANDONED), 1);
+    assert_eq!(lab.noted(Note::TransferAbandoned), 1);
     assert_eq!(lab.leader(), Some(leader));
 }
 
 #[test]
 fn a_follower_redirects_or_forwards() {
-    for routing in [0, 1] {
-        let mut lab = Lab::new(&room(10, 5, 5), &parameters(5, &[(parameter::ROUTING, routing)]));
+    for routing in [Routing::Redirect, Routing::Forward] {
+        let mut lab = Lab::new(&room(10, 5, 5), &Settings { routing, ..defaults(5) });
         let leader = lab.elect();
         lab.run(100);
         let client = (leader + 1) % 5;
@@ -225,20 +225,20 @@ fn a_follower_redirects_or_forwards() {
         let write = lab.write(client, 6);
         assert_eq!(lab.done(write), Outcome::Written);
         // Request, commit and answer take 4 ms at the leader; the way there is one link more, or two.
-        let more = if routing == 0 { 2 } else { 1 };
+        let more = if routing == Routing::Redirect { 2 } else { 1 };
         assert_eq!(lab.now().since(asked), Span::from_ms(4 + more));
         let asked = lab.now();
         let write = lab.write(client, 7);
         lab.done(write);
         // A client that was sent on asks the leader the next time.
-        let more = if routing == 0 { 0 } else { 1 };
+        let more = if routing == Routing::Redirect { 0 } else { 1 };
         assert_eq!(lab.now().since(asked), Span::from_ms(4 + more));
     }
 }
 
 #[test]
 fn a_request_waits_for_a_leader_and_is_then_told_the_truth() {
-    let mut lab = Lab::new(&room(11, 3, 1), &parameters(3, &[(parameter::ROUTING, 1)]));
+    let mut lab = Lab::new(&room(11, 3, 1), &Settings { routing: Routing::Forward, ..defaults(3) });
     // Nobody leads yet.
     let write = lab.write(0, 1);
     assert_eq!(lab.done(write), Outcome::Written);
@@ -249,7 +249,7 @@ fn a_request_waits_for_a_leader_and_is_then_told_the_truth() {
     // Now nobody can: a write may have been taken before, a read never does anything.
     lab.run(1_000);
     let (write, read) = (lab.write(0, 2), lab.read(0));
-    assert!(matches!(lab.done(write), Outcome::Unknown(why) if why.contains("leader")), "{leader}");
+    assert_eq!(lab.done(write), Outcome::Unknown(Reason::NoLeader), "{leader}");
     assert!(matches!(lab.done(read), Outcome::Refused(_)));
     let refused = lab.call(0, Call::Insert { key: Key(0), value: Value(1) });
     assert!(matches!(lab.done(refused), Outcome::Refused(_)));
@@ -260,7 +260,7 @@ fn a_request_that_is_repeated_is_applied_once() {
     let mut setup = room(12, 3, 1);
     setup.clients[0].timeout = Span::from_ms(200);
     setup.clients[0].retries = 10;
-    let mut lab = Lab::new(&setup, &parameters(3, &[(parameter::READS, by::LOG)]));
+    let mut lab = Lab::new(&setup, &Settings { reads: ReadMode::Log, ..defaults(3) });
     let leader = lab.elect();
     lab.run(100);
     // The leader takes it and commits it, and its answer is lost.
@@ -276,18 +276,18 @@ fn a_request_that_is_repeated_is_applied_once() {
 #[test]
 fn a_change_of_the_members_that_waits_or_is_dropped_says_why() {
     // Refused.
-    let mut lab = Lab::new(&room(13, 4, 1), &parameters(4, &[(parameter::MEMBERS, 3)]));
-    lab.tell(0, tell::ADD, 3);
+    let mut lab = Lab::new(&room(13, 4, 1), &Settings { members: 3, ..defaults(4) });
+    lab.tell(0, Command::Add, 3);
     assert_eq!(lab.reasons(), ["it doesn’t know of a leader"]);
     let leader = lab.elect();
-    lab.tell(leader, tell::ADD, leader);
+    lab.tell(leader, Command::Add, leader);
     assert_eq!(lab.reasons().last(), Some(&"that node is already a member"));
     // It waits, and is dropped with the leader.
     lab.run(200);
     lab.cut_off(leader);
     let (one, other) = ((leader + 1) % 3, (leader + 2) % 3);
-    lab.tell(leader, tell::REMOVE, one);
-    lab.tell(leader, tell::REMOVE, other);
+    lab.tell(leader, Command::Remove, one);
+    lab.tell(leader, Command::Remove, other);
     assert_eq!(lab.reasons().last(), Some(&"this change waits until the previous one is committed"));
     lab.run(400);
     assert_eq!(lab.reasons().last(), Some(&"the pending removal is dropped"));
@@ -298,13 +298,13 @@ fn a_change_of_the_members_that_waits_or_is_dropped_says_why() {
     // Nobody answers, a node crashes, and one that is down hears nothing.
     let leader = lab.elect();
     lab.act(Action::Crash(NodeId(3)));
-    lab.tell(leader, tell::ADD, 3);
+    lab.tell(leader, Command::Add, 3);
     lab.run(1_000);
     assert_eq!(lab.reasons().last(), Some(&"the node isn’t responding"));
-    lab.tell(leader, tell::ADD, 3);
+    lab.tell(leader, Command::Add, 3);
     lab.act(Action::Crash(NodeId(leader)));
     assert_eq!(lab.reasons().last(), Some(&"the pending addition of a node is dropped"));
-    lab.tell(leader, tell::ADD, 3);
+    lab.tell(leader, Command::Add, 3);
     assert_eq!(lab.reasons().last(), Some(&"the node is down"));
 }
 
@@ -314,7 +314,7 @@ fn reasons_are_cut_with_the_record() {
     let mut lab = Lab::new(&room(14, 3, 1), &defaults(3));
     let start = lab.cluster.checkpoint();
     let leader = lab.elect();
-    lab.tell(leader, tell::ADD, leader);
+    lab.tell(leader, Command::Add, leader);
     assert_eq!(lab.reasons().len(), 1);
     lab.cluster.restore(&start);
     assert!(lab.reasons().is_empty());

@@ -13,49 +13,18 @@ mod runs;
 
 mod safety;
 
-use netsplit_protocols::raft::{Disk, Raft, Role, note};
+use netsplit_protocols::raft::{Command, Disk, Note, Raft, Role, Settings};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId, OpId, Value};
-use netsplit_sim::protocol::Protocol;
+use netsplit_sim::protocol::{Described, Settings as _};
 use netsplit_sim::random::Jitter;
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
+use netsplit_tests::clusters::configuration;
 use netsplit_tests::trials;
-
-const MS: u64 = 1_000_000;
-
-/// Places among the parameters.
-mod parameter {
-    pub(super) const TIMEOUT: usize = 0;
-    pub(super) const SPREAD: usize = 1;
-    pub(super) const HEARTBEAT: usize = 2;
-    pub(super) const PRE_VOTE: usize = 3;
-    pub(super) const READS: usize = 4;
-    pub(super) const ROUTING: usize = 5;
-    pub(super) const SNAPSHOT: usize = 6;
-    pub(super) const MEMBERS: usize = 7;
-    pub(super) const KEEP_LEADER: usize = 8;
-    pub(super) const CHECK_QUORUM: usize = 9;
-    pub(super) const FLAW: usize = 13;
-}
-
-/// Ways to read, as the parameter counts them.
-mod by {
-    pub(super) const LOG: u64 = 0;
-    pub(super) const INDEX: u64 = 1;
-    pub(super) const LEASE: u64 = 2;
-    pub(super) const ANY: u64 = 3;
-}
-
-/// Commands, as the protocol counts them.
-mod tell {
-    pub(super) const ADD: u8 = 0;
-    pub(super) const REMOVE: u8 = 1;
-    pub(super) const TRANSFER: u8 = 2;
-}
 
 /// Nodes and silent clients at one place, all links 1 ms one way, nothing random but the protocol.
 fn room(seed: u64, nodes: u16, clients: u16) -> Setup {
@@ -98,18 +67,9 @@ fn room(seed: u64, nodes: u16, clients: u16) -> Setup {
     }
 }
 
-/// The default parameters for a cluster of this size.
-fn defaults(nodes: u16) -> Vec<u64> {
-    <Raft>::about().parameters.iter().map(|parameter| parameter.range.default_value(nodes)).collect()
-}
-
-/// The default parameters with some of them set.
-fn parameters(nodes: u16, set: &[(usize, u64)]) -> Vec<u64> {
-    let mut parameters = defaults(nodes);
-    for &(place, value) in set {
-        parameters[place] = value;
-    }
-    parameters
+/// The default settings for a cluster of this size.
+fn defaults(nodes: u16) -> Settings {
+    Settings::defaults(nodes)
 }
 
 /// A cluster with short words for what the tests do to it.
@@ -119,15 +79,15 @@ struct Lab {
 }
 
 impl Lab {
-    fn new(setup: &Setup, parameters: &[u64]) -> Self {
-        Self::with_disks(setup, parameters, |_| Disk::default())
+    fn new(setup: &Setup, settings: &Settings) -> Self {
+        Self::with_disks(setup, settings, |_| Disk::default())
     }
 
     /// The nodes start from these disks, such as the logs of the paper's figure 7.
-    fn with_disks(setup: &Setup, parameters: &[u64], disk: fn(NodeId) -> Disk) -> Self {
+    fn with_disks(setup: &Setup, settings: &Settings, disk: fn(NodeId) -> Disk) -> Self {
         let nodes = setup.nodes.len() as u16;
         let disks = (0..nodes).map(NodeId).map(disk).collect();
-        Self { cluster: Cluster::with_disks::<Raft>(setup, parameters, disks), nodes }
+        Self { cluster: Cluster::with_disks::<Raft>(setup, &configuration(settings), disks), nodes }
     }
 
     fn now(&self) -> Time {
@@ -204,8 +164,8 @@ impl Lab {
     }
 
     /// How often a node, or any of them, marked a moment.
-    fn noted(&self, note: u8) -> usize {
-        let noted = |kind: &EventKind| matches!(kind, EventKind::Noted { note: n, .. } if *n == note);
+    fn noted(&self, note: Note) -> usize {
+        let noted = |kind: &EventKind| matches!(kind, EventKind::Noted { note: n, .. } if *n == note.kind());
         self.cluster.trace().kept().iter().filter(|event| noted(&event.kind)).count()
     }
 
@@ -220,8 +180,8 @@ impl Lab {
         }
     }
 
-    fn tell(&mut self, node: u16, command: u8, target: u16) {
-        self.act(Action::Command(NodeId(node), command, Some(NodeId(target))));
+    fn tell(&mut self, node: u16, command: Command, target: u16) {
+        self.act(Action::Command(NodeId(node), command as u8, Some(NodeId(target))));
     }
 }
 
@@ -233,7 +193,7 @@ fn endpoint(node: u16) -> Endpoint {
 fn a_leader_rises_and_serves() {
     let mut lab = Lab::new(&room(1, 5, 2), &defaults(5));
     let leader = lab.elect();
-    assert_eq!(lab.noted(note::LEADER), 1);
+    assert_eq!(lab.noted(Note::BecameLeader), 1);
     let write = lab.write(0, 7);
     assert_eq!(lab.done(write), Outcome::Written);
     let read = lab.read(1);

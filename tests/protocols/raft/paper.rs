@@ -1,14 +1,16 @@
 //! The situations that the paper draws: figures 7 and 8, and the election restriction of section 5.4.1.
 //! The servers begin with the logs of the figures on their disks.
 
-use netsplit_protocols::raft::{Disk, Entry, Flaw, Role, What, note};
+use netsplit_protocols::raft::{Disk, Entry, Flaw, Kind, Note, Role, Settings, What};
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
+use netsplit_sim::protocol::Described;
+use netsplit_sim::time::Span;
 use netsplit_sim::trace::EventKind;
 
 use super::safety::Safety;
-use super::{Lab, endpoint, parameter, parameters, room};
+use super::{Lab, defaults, endpoint, room};
 
 /// A log with entries of these terms. An entry is known by its term and its place.
 fn log(terms: &[u64]) -> Vec<Entry> {
@@ -51,7 +53,7 @@ fn figure_7_disk(me: NodeId) -> Disk {
 
 /// Runs for a while, and checks the safety properties after every event.
 fn watch(lab: &mut Lab, safety: &mut Safety, ms: u64) -> Result<(), String> {
-    let end = lab.now() + netsplit_sim::time::Span::from_ms(ms);
+    let end = lab.now() + Span::from_ms(ms);
     let nodes = lab.nodes;
     while lab.cluster.next_at().is_some_and(|at| at <= end) {
         lab.cluster.step();
@@ -63,7 +65,7 @@ fn watch(lab: &mut Lab, safety: &mut Safety, ms: u64) -> Result<(), String> {
 
 #[test]
 fn figure_7_a_leader_brings_every_log_in_line_with_its_own() {
-    let given = parameters(7, &[(parameter::PRE_VOTE, 0), (parameter::SNAPSHOT, 0)]);
+    let given = Settings { prevote: false, snapshot: 0, ..defaults(7) };
     let mut lab = Lab::with_disks(&room(1, 7, 1), &given, figure_7_disk);
     // The clocks are set after the first timers are: those of the others still run.
     for node in 1..7 {
@@ -82,7 +84,7 @@ fn figure_7_a_leader_brings_every_log_in_line_with_its_own() {
     }
     assert_eq!(lab.leader(), Some(0), "(c) and (d) refuse, and four others are a majority with it");
     assert_eq!(watch(&mut lab, &mut safety, 300), Ok(()));
-    assert!(lab.noted(note::LOG_TOO_OLD) >= 2);
+    assert!(lab.noted(Note::LogTooOld) >= 2);
     let term = lab.raft(0).term();
     let expected: Vec<u64> = FIGURE_7[0].iter().copied().chain([term]).collect();
     for node in 0..7 {
@@ -90,11 +92,12 @@ fn figure_7_a_leader_brings_every_log_in_line_with_its_own() {
         assert_eq!(lab.raft(node).committed(), 11);
     }
     // (c), (d), (e) and (f) held entries that contradict the leader's.
-    assert_eq!(lab.noted(note::CONFLICT), 4);
+    assert_eq!(lab.noted(Note::Conflict), 4);
     // The leader goes back by terms and not by entries: (f) has eight entries too many, and two terms.
+    let appends = [Kind::Append.kind(), Kind::Heartbeat.kind()];
     let told = |event: &&netsplit_sim::trace::Event| {
-        matches!(event.kind, EventKind::Sent { from, to, label: 4 | 5, .. }
-            if from == endpoint(0) && to == endpoint(6))
+        matches!(event.kind, EventKind::Sent { from, to, label, .. }
+            if appends.contains(&label) && from == endpoint(0) && to == endpoint(6))
     };
     let sent = lab.cluster.trace().kept().iter().filter(told).count();
     assert!(sent <= 3 + 8, "{sent} messages, of which eight are heartbeats at the most");
@@ -112,15 +115,7 @@ fn figure_8_disk(me: NodeId) -> Disk {
 /// Plays (c) and (d): S1 leads term 4 and ships its entry of term 2 to a majority; then S5 takes over. Tells
 /// what S1 had committed, and what is broken.
 fn figure_8(flaw: Flaw) -> (u64, bool, Result<(), String>) {
-    let given = parameters(
-        5,
-        &[
-            (parameter::PRE_VOTE, 0),
-            (parameter::SNAPSHOT, 0),
-            (parameter::SPREAD, 0),
-            (parameter::FLAW, flaw as u64),
-        ],
-    );
+    let given = Settings { prevote: false, snapshot: 0, spread: Span::ZERO, flaw, ..defaults(5) };
     let mut lab = Lab::with_disks(&room(2, 5, 1), &given, figure_8_disk);
     let mut safety = Safety::default();
     // (c) S5 is down, S4 is not reached. The others would stand too, but S1 is first.
@@ -195,7 +190,7 @@ fn older_log_disk(me: NodeId) -> Disk {
 #[test]
 fn a_candidate_with_an_older_log_is_refused_even_if_it_is_longer() {
     fn wins(flaw: Flaw) -> bool {
-        let given = parameters(3, &[(parameter::PRE_VOTE, 0), (parameter::FLAW, flaw as u64)]);
+        let given = Settings { prevote: false, flaw, ..defaults(3) };
         let mut lab = Lab::with_disks(&room(3, 3, 1), &given, older_log_disk);
         for node in [0, 1] {
             lab.act(Action::Pause(NodeId(node)));
@@ -207,10 +202,10 @@ fn a_candidate_with_an_older_log_is_refused_even_if_it_is_longer() {
             lab.act(Action::Restart(NodeId(node)));
         }
         lab.run(3_000);
-        let stood = lab.noted(note::CANDIDATE);
+        let stood = lab.noted(Note::BecameCandidate);
         assert!(stood >= 1);
         let wins = lab.raft(2).role() == Role::Leader;
-        assert_eq!(lab.noted(note::LOG_TOO_OLD) >= 2 * stood, !wins);
+        assert_eq!(lab.noted(Note::LogTooOld) >= 2 * stood, !wins);
         wins
     }
     assert!(!wins(Flaw::None));

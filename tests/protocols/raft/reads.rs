@@ -1,19 +1,16 @@
 //! The four ways to read: what each costs, and what breaks it.
 
-use netsplit_protocols::raft::Flaw;
+use netsplit_protocols::raft::{Command, Flaw, ReadMode, Routing, Settings};
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::{ClientId, NodeId, Value};
 use netsplit_sim::time::Span;
 
-use super::{Lab, by, endpoint, parameter, parameters, room};
+use super::{Lab, defaults, endpoint, room};
 
 /// The time and the messages of a read at the leader, when nothing else goes on.
-fn cost(reads: u64) -> (Span, u64) {
-    let mut lab = Lab::new(
-        &room(1, 5, 5),
-        &parameters(5, &[(parameter::READS, reads), (parameter::HEARTBEAT, 50 * super::MS)]),
-    );
+fn cost(reads: ReadMode) -> (Span, u64) {
+    let mut lab = Lab::new(&room(1, 5, 5), &Settings { reads, heartbeat: Span::from_ms(50), ..defaults(5) });
     let leader = lab.elect();
     let write = lab.write(leader, 1);
     lab.done(write);
@@ -34,16 +31,16 @@ fn cost(reads: u64) -> (Span, u64) {
 #[test]
 fn a_read_costs_what_the_thesis_says() {
     // Two messages are the client's own.
-    assert_eq!(cost(by::LOG), (Span::from_ms(4), 2 + 8), "a round to a majority");
-    assert_eq!(cost(by::INDEX), (Span::from_ms(4), 2 + 8), "a round of heartbeats, and no entry");
-    assert_eq!(cost(by::LEASE), (Span::from_ms(2), 2), "nothing");
-    assert_eq!(cost(by::ANY), (Span::from_ms(2), 2), "nothing");
+    assert_eq!(cost(ReadMode::Log), (Span::from_ms(4), 2 + 8), "a round to a majority");
+    assert_eq!(cost(ReadMode::Index), (Span::from_ms(4), 2 + 8), "a round of heartbeats, and no entry");
+    assert_eq!(cost(ReadMode::Lease), (Span::from_ms(2), 2), "nothing");
+    assert_eq!(cost(ReadMode::Any), (Span::from_ms(2), 2), "nothing");
 }
 
 /// Reads that come while a round is on its way share the next one.
 #[test]
 fn many_reads_share_a_round() {
-    let mut lab = Lab::new(&room(2, 5, 5), &parameters(5, &[(parameter::HEARTBEAT, 70 * super::MS)]));
+    let mut lab = Lab::new(&room(2, 5, 5), &Settings { heartbeat: Span::from_ms(70), ..defaults(5) });
     let leader = lab.elect();
     lab.run(10);
     let before = lab.cluster.totals().messages;
@@ -58,21 +55,19 @@ fn many_reads_share_a_round() {
 
 /// A leader that is cut off with one client, while the others elect another and write: what that client
 /// reads. The old leader's clock runs at half speed if it is slow.
-fn read_at_the_old_leader(flaw: Flaw, reads: u64, slow_clock: bool) -> Option<Outcome> {
+fn read_at_the_old_leader(flaw: Flaw, reads: ReadMode, slow_clock: bool) -> Option<Outcome> {
     let mut setup = room(3, 5, 5);
     for client in &mut setup.clients {
         client.timeout = Span::from_s(5);
     }
-    let given = parameters(
-        5,
-        &[
-            (parameter::READS, reads),
-            (parameter::SPREAD, 20 * super::MS),
-            (parameter::HEARTBEAT, 20 * super::MS),
-            (parameter::ROUTING, 1),
-            (parameter::FLAW, flaw as u64),
-        ],
-    );
+    let given = Settings {
+        reads,
+        spread: Span::from_ms(20),
+        heartbeat: Span::from_ms(20),
+        routing: Routing::Forward,
+        flaw,
+        ..defaults(5)
+    };
     let mut lab = Lab::new(&setup, &given);
     let old = lab.elect();
     if slow_clock {
@@ -98,23 +93,27 @@ fn read_at_the_old_leader(flaw: Flaw, reads: u64, slow_clock: bool) -> Option<Ou
 
 #[test]
 fn an_old_leader_does_not_serve_stale_reads() {
-    for reads in [by::LOG, by::INDEX, by::LEASE] {
-        assert_eq!(read_at_the_old_leader(Flaw::None, reads, false), None, "it waits, way {reads}");
+    for reads in [ReadMode::Log, ReadMode::Index, ReadMode::Lease] {
+        assert_eq!(read_at_the_old_leader(Flaw::None, reads, false), None, "it waits, {reads:?}");
     }
     // Its clock is its own affair, if nothing rests on it.
-    for reads in [by::LOG, by::INDEX] {
-        assert_eq!(read_at_the_old_leader(Flaw::None, reads, true), None, "it waits, way {reads}");
+    for reads in [ReadMode::Log, ReadMode::Index] {
+        assert_eq!(read_at_the_old_leader(Flaw::None, reads, true), None, "it waits, {reads:?}");
     }
     let stale = Some(Outcome::Read(Some(Value(1))));
-    assert_eq!(read_at_the_old_leader(Flaw::None, by::LEASE, true), stale, "a slow clock breaks the lease");
-    assert_eq!(read_at_the_old_leader(Flaw::None, by::ANY, false), stale, "what was asked for");
-    assert_eq!(read_at_the_old_leader(Flaw::ReadsWithoutAsking, by::INDEX, true), stale);
+    assert_eq!(
+        read_at_the_old_leader(Flaw::None, ReadMode::Lease, true),
+        stale,
+        "a slow clock breaks the lease"
+    );
+    assert_eq!(read_at_the_old_leader(Flaw::None, ReadMode::Any, false), stale, "what was asked for");
+    assert_eq!(read_at_the_old_leader(Flaw::ReadsWithoutAsking, ReadMode::Index, true), stale);
 }
 
 #[test]
 fn with_wall_clock_timers_a_step_back_extends_the_lease() {
     let read = |flaw: Flaw| {
-        let given = parameters(3, &[(parameter::READS, by::LEASE), (parameter::FLAW, flaw as u64)]);
+        let given = Settings { reads: ReadMode::Lease, flaw, ..defaults(3) };
         let mut lab = Lab::new(&room(3, 3, 3), &given);
         let old = lab.elect();
         lab.run(200);
@@ -134,11 +133,11 @@ fn with_wall_clock_timers_a_step_back_extends_the_lease() {
 /// message may still be on its way.
 #[test]
 fn a_transfer_ends_the_lease() {
-    let mut lab = Lab::new(&room(4, 3, 3), &parameters(3, &[(parameter::READS, by::LEASE)]));
+    let mut lab = Lab::new(&room(4, 3, 3), &Settings { reads: ReadMode::Lease, ..defaults(3) });
     let leader = lab.elect();
     lab.run(200);
     let target = (leader + 1) % 3;
-    lab.tell(leader, super::tell::TRANSFER, target);
+    lab.tell(leader, Command::Transfer, target);
     lab.act(Action::CutOneWay(endpoint(leader), endpoint(target)));
     lab.run(160);
     lab.act(Action::HealAll);
@@ -151,8 +150,8 @@ fn a_transfer_ends_the_lease() {
 /// A new leader may not know yet what is committed; it reads nothing before its first entry is.
 #[test]
 fn a_new_leader_knows_what_is_committed_before_it_reads() {
-    for reads in [by::INDEX, by::LEASE] {
-        let mut lab = Lab::new(&room(5, 3, 3), &parameters(3, &[(parameter::READS, reads)]));
+    for reads in [ReadMode::Index, ReadMode::Lease] {
+        let mut lab = Lab::new(&room(5, 3, 3), &Settings { reads, ..defaults(3) });
         let old = lab.elect();
         let write = lab.write(old, 7);
         // The leader commits and answers; the others have the entry and do not know that it is committed.

@@ -3,22 +3,23 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_protocols::raft::{Flaw, Raft, Role, contract, note};
+use netsplit_protocols::guarantees::Guarantees;
+use netsplit_protocols::raft::{Flaw, Note, Raft, ReadMode, Role, Routing, Settings};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::ReplicaView;
 use netsplit_sim::ids::{ClientId, NodeId};
-use netsplit_sim::protocol::{Promise, Protocol, Survives};
+use netsplit_sim::protocol::{Described, Promise, Protocol, Survives};
 use netsplit_sim::random::{Jitter, Purpose, Random, stream};
 use netsplit_sim::setup::{Mix, Pace, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
 use netsplit_test_seeds::{runs_all_seeds, scaled};
-use netsplit_tests::trials;
+use netsplit_tests::{clusters, trials};
 
 use super::safety::Safety;
-use super::{by, parameter, parameters, room};
+use super::{defaults, room};
 
 /// Faults and clients go on this long.
 const ACTIVE: Time = Time(2_000_000_000);
@@ -27,7 +28,7 @@ const LENGTH: Time = Time(5_000_000_000);
 
 struct Run {
     setup: Setup,
-    parameters: Vec<u64>,
+    settings: Settings,
     script: Vec<(Time, Action)>,
     promises: Vec<Promise>,
 }
@@ -61,24 +62,22 @@ fn run(seed: u64) -> Run {
         client.timeout = Span::from_ms(60 + random.below(200));
         client.retries = random.below(3) as u8;
     }
-    let timeout = (20 + random.below(130)) * super::MS;
+    let timeout = Span::from_ms(20 + random.below(130)).0;
     let spread = if stormy { timeout / 8 } else { timeout / 4 + random.below(timeout) };
     let members =
-        if !stormy && random.below(3) == 0 { 1 + random.below(u64::from(nodes)) } else { u64::from(nodes) };
-    let parameters = parameters(
-        nodes,
-        &[
-            (parameter::TIMEOUT, timeout),
-            (parameter::SPREAD, spread),
-            (parameter::HEARTBEAT, timeout / 3),
-            (parameter::PRE_VOTE, random.below(2)),
-            (parameter::READS, random.below(4)),
-            (parameter::ROUTING, random.below(2)),
-            (parameter::SNAPSHOT, [0, 1, 5, 40][random.below(4) as usize]),
-            (parameter::MEMBERS, members),
-        ],
-    );
-    let contract = contract(&parameters, nodes);
+        if !stormy && random.below(3) == 0 { 1 + random.below(u64::from(nodes)) as u16 } else { nodes };
+    let settings = Settings {
+        timeout: Span(timeout),
+        spread: Span(spread),
+        heartbeat: Span(timeout / 3),
+        prevote: random.below(2) == 1,
+        reads: [ReadMode::Log, ReadMode::Index, ReadMode::Lease, ReadMode::Any][random.below(4) as usize],
+        routing: [Routing::Redirect, Routing::Forward][random.below(2) as usize],
+        snapshot: [0, 1, 5, 40][random.below(4) as usize],
+        members,
+        ..defaults(nodes)
+    };
+    let contract = settings.contract(nodes);
     let survived = contract.tolerances.iter().filter(|tolerance| tolerance.survives == Survives::Any);
     let faults: Vec<_> = survived.filter(|_| random.below(2) == 0).map(|tolerance| tolerance.fault).collect();
     let plan = FaultPlan {
@@ -106,7 +105,7 @@ fn run(seed: u64) -> Run {
     script.sort_by_key(|(at, _)| *at);
     // Servers that are added and removed do not all hold the same in the end.
     let promises = contract.promises.into_iter().filter(|promise| *promise != Promise::Converges).collect();
-    Run { setup, parameters, script, promises }
+    Run { setup, settings, script, promises }
 }
 
 /// Somebody tells servers to do things.
@@ -125,7 +124,7 @@ type Judged = (BTreeMap<u8, u64>, Result<(), String>);
 /// Tells how often each moment was marked, and whether all is well at rest.
 fn judge(run: &Run) -> Result<Judged, String> {
     let nodes = run.setup.nodes.len() as u16;
-    let mut cluster = Cluster::new::<Raft>(&run.setup, &run.parameters);
+    let mut cluster = clusters::start::<Raft>(&run.setup, &run.settings);
     let mut safety = Safety::default();
     for (at, action) in &run.script {
         while cluster.next_at().is_some_and(|next| next <= *at) {
@@ -180,12 +179,12 @@ fn the_five_properties_hold_after_every_event() {
         let run = run(seed);
         match judge(&run).and_then(|(notes, rest)| rest.map(|()| notes)) {
             Ok(notes) => notes.into_iter().for_each(|(note, times)| *seen.entry(note).or_insert(0) += times),
-            Err(broken) => panic!("seed {seed}, parameters {:?}: {broken}", run.parameters),
+            Err(broken) => panic!("seed {seed}, {:?}: {broken}", run.settings),
         }
     }
     // The runs prove nothing about what never happened in them.
-    for (note, kind) in (0..).zip(&<Raft>::about().notes) {
-        if note == note::JOINING_FAILED {
+    for (note, kind) in (0..).zip(Note::KINDS) {
+        if note == Note::JoiningFailed.kind() {
             // It takes a server that is silent for long: `members` has that.
             continue;
         }
@@ -196,7 +195,7 @@ fn the_five_properties_hold_after_every_event() {
 
 fn is_caught(flaw: Flaw, seed: u64) -> bool {
     let mut run = run(seed);
-    run.parameters[parameter::FLAW] = flaw as u64;
+    run.settings.flaw = flaw;
     judge(&run).is_err()
 }
 
@@ -218,6 +217,6 @@ fn planted_bugs_are_noticed() {
 
 #[test]
 fn leases_are_among_the_runs() {
-    let leases = (0..runs()).filter(|&seed| run(seed).parameters[parameter::READS] == by::LEASE).count();
+    let leases = (0..runs()).filter(|&seed| run(seed).settings.reads == ReadMode::Lease).count();
     assert!(leases as u64 > runs() / 8);
 }

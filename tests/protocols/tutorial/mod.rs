@@ -3,8 +3,12 @@
 
 mod write_all;
 
+use std::fs;
+use std::path::Path;
+
 use netsplit_checkers::Verdict;
 use netsplit_protocols::Entry;
+use netsplit_protocols::profile::Counted;
 use netsplit_scenario::Session;
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::message_cost;
@@ -18,7 +22,7 @@ use netsplit_tests::trials::{Subject, Trial};
 use write_all::WriteAll;
 
 /// The example isn't registered, so the index is arbitrary.
-static ENTRY: [Entry; 1] = [Entry::unshardable::<WriteAll>(0, write_all::contract, write_all::calls)];
+static ENTRY: [Entry; 1] = [Entry::unshardable::<WriteAll>(0, &write_all::profile::PROFILE)];
 
 fn session() -> Session {
     let scenario = templates::round_robin("write-all", templates::ONE_REGION, 3);
@@ -43,10 +47,10 @@ fn linearizability(session: &mut Session) -> Verdict {
 fn writes_wait_for_a_crashed_backup_and_the_history_is_linearizable() {
     let mut session = session();
     assert!(run_a_second(&mut session).1 > 10);
-    session.act(Action::Crash(NodeId(2))).expect("n3 exists");
+    session.edit().act(Action::Crash(NodeId(2))).expect("n3 exists");
     let (reads, writes) = run_a_second(&mut session);
     assert!(reads > 10 && writes == 0, "{reads} reads, {writes} writes");
-    session.act(Action::Restart(NodeId(2))).expect("n3 exists");
+    session.edit().act(Action::Restart(NodeId(2))).expect("n3 exists");
     assert!(run_a_second(&mut session).1 > 10);
     assert_eq!(linearizability(&mut session).name(), "holds");
 }
@@ -56,7 +60,7 @@ fn wiping_the_primary_violates_linearizability_as_the_contract_warns() {
     let mut session = session();
     run_a_second(&mut session);
     for action in [Action::Wipe(NodeId(0)), Action::Restart(NodeId(0))] {
-        session.act(action).expect("n1 exists");
+        session.edit().act(action).expect("n1 exists");
     }
     run_a_second(&mut session);
     assert_eq!(linearizability(&mut session).name(), "broken");
@@ -78,12 +82,10 @@ fn random_faults_expose_the_deliberate_flaw() {
 }
 
 #[test]
-fn a_write_takes_as_many_messages_as_the_profile_says() {
-    let cost = &write_all::profile::PROFILE.write_costs[0];
+fn a_write_takes_two_messages_for_each_node() {
     for nodes in [1, 3, 5] {
-        let measured =
-            message_cost::measure(&ENTRY[0], nodes, cost.parameters).expect("the parameters are valid");
-        assert_eq!(measured.counted(cost.counted), (cost.expected)(nodes.into()) as f64, "{nodes} nodes");
+        let measured = message_cost::measure(&ENTRY[0], nodes, &[]).expect("the defaults are valid");
+        assert_eq!(measured.counted(Counted::Client), f64::from(2 * nodes), "{nodes} nodes");
     }
 }
 
@@ -91,14 +93,11 @@ fn a_write_takes_as_many_messages_as_the_profile_says() {
 #[test]
 fn the_manual_shows_the_whole_example() {
     let manual = include_str!("../../../docs/develop/add-a-protocol.md");
-    let files = [
-        ("write_all.rs", include_str!("write_all.rs")),
-        ("write_all/about.rs", include_str!("write_all/about.rs")),
-        ("write_all/contract.rs", include_str!("write_all/contract.rs")),
-        ("write_all/flaws.rs", include_str!("write_all/flaws.rs")),
-        ("write_all/profile.rs", include_str!("write_all/profile.rs")),
-    ];
-    for (file, source) in files {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("protocols/tutorial/write_all");
+    for entry in fs::read_dir(folder).expect("the folder can be read") {
+        let entry = entry.expect("the entry can be read");
+        let file = format!("write_all/{}", entry.file_name().display());
+        let source = fs::read_to_string(entry.path()).expect("the file can be read");
         let fence = format!("```rust source={file}\n");
         let blocks: Vec<&str> =
             manual.split(&fence).skip(1).filter_map(|rest| rest.split("```").next()).collect();

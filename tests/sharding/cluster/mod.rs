@@ -4,11 +4,11 @@ mod published;
 mod queries;
 mod resharding;
 
-use netsplit_protocols::partitioning::layout::parameters;
-use netsplit_protocols::partitioning::{self, Layout};
+use netsplit_protocols::partitioning::{self, Layout, ShardSettings};
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::protocol::{Configuration, Settings as _};
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::sharding::{ShardMap, ShardingView};
 use netsplit_sim::time::{Span, Time};
@@ -26,8 +26,7 @@ impl Case {
         let place = |id: &str| partitioning::ALL.iter().position(|entry| (entry.about)().id == id).expect(id);
         let about = (partitioning::ALL[place(scheme)].about)();
         let default = |parameter: &netsplit_sim::protocol::Parameter| parameter.range.default_value(nodes);
-        let number = netsplit_protocols::ALL.iter().position(|entry| (entry.about)().id == protocol);
-        let mut case = Self {
+        Self {
             setup: Setup {
                 seed: 1,
                 sites: Vec::new(),
@@ -45,22 +44,13 @@ impl Case {
                 regions: vec![0; usize::from(nodes) + 1],
                 rooms: Vec::new(),
                 scheme: place(scheme) as u16,
-                protocol: number.expect(protocol) as u16,
-                common: parameters().iter().map(default).collect(),
+                settings: ShardSettings { replicas: 1, ..ShardSettings::defaults(nodes) },
                 own: about.parameters.iter().map(default).collect(),
                 blocks: Vec::new(),
                 pins: Vec::new(),
             },
             protocol,
-        };
-        case.set("replicas", 1);
-        case
-    }
-
-    /// Gives a common parameter a value.
-    fn set(&mut self, id: &str, value: u64) {
-        let place = parameters().iter().position(|parameter| parameter.id == id).expect(id);
-        self.layout.common[place] = value;
+        }
     }
 
     /// A client that asks one operation after the other.
@@ -82,9 +72,10 @@ impl Case {
         let entry = netsplit_protocols::find(self.protocol).expect("registered");
         let about = (entry.about)();
         let copies = self.layout.copies() as u16;
-        let inner = about.parameters.iter().map(|parameter| parameter.range.default_value(copies));
-        let words: Vec<u64> = self.layout.to_words().into_iter().chain(inner).collect();
-        entry.sharded.expect("registered")(&self.setup, &words)
+        let values: Vec<u64> =
+            about.parameters.iter().map(|parameter| parameter.range.default_value(copies)).collect();
+        let configuration = Configuration { layout: Some(Box::new(self.layout.clone())), ..values.into() };
+        entry.sharded.expect("registered")(&self.setup, &configuration)
     }
 }
 

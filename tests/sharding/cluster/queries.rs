@@ -43,7 +43,7 @@ fn a_range_scan_touches_few_ranges_and_every_hashed_shard() {
 #[test]
 fn a_query_without_one_shard_is_partial_and_says_so() {
     let mut case = Case::new("range", "single", 4, 40);
-    case.set("deadline", Span::from_ms(200).0);
+    case.layout.settings.deadline = Span::from_ms(200);
     quiet(&mut case);
     let mut machine = case.build();
     machine.run_until(at(1_000), u64::MAX);
@@ -79,7 +79,7 @@ fn two_keys_are_written_one_by_one() {
 #[test]
 fn queries_go_on_while_shards_change_hands() {
     let mut case = Case::new("modulo", "raft", 4, 24);
-    case.set("replicas", 3);
+    case.layout.settings.replicas = 3;
     let mix = Mix { read: 1, write: 2, query_all: 1, scan: 1, pair: 1, ..Mix::default() };
     for _ in 0..3 {
         case.client(mix, Span::from_ms(10)).scan_keys = 5;
@@ -104,7 +104,7 @@ fn a_cluster_that_is_not_split_refuses_queries() {
     let entry = netsplit_protocols::find("raft").expect("registered");
     let parameters: Vec<u64> =
         (entry.about)().parameters.iter().map(|parameter| parameter.range.default_value(4)).collect();
-    let mut machine = (entry.build)(&case.setup, &parameters);
+    let mut machine = (entry.build)(&case.setup, &parameters.into());
     machine.act(&Action::Ask(ClientId(0), Many::All));
     machine.run_until(at(500), u64::MAX);
     let parts = machine.history().operations.iter().filter(|op| op.query.is_some());

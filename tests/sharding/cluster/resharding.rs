@@ -1,9 +1,11 @@
 //! Changes to the layout of a running cluster.
 
+use netsplit_protocols::sharded::Note;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::Promise;
+use netsplit_sim::layout::Routing;
+use netsplit_sim::protocol::{Described, Promise};
 use netsplit_sim::setup::{Home, Mix};
 use netsplit_sim::sharding::ShardState;
 use netsplit_sim::time::Span;
@@ -67,7 +69,7 @@ fn a_fifth_node_takes_a_fifth_of_the_ring_and_modulo_moves_four_fifths() {
 #[test]
 fn a_leaving_node_gives_away_what_it_held_and_nothing_else_moves() {
     let mut case = Case::new("rendezvous", "raft", 5, 60);
-    case.set("replicas", 3);
+    case.layout.settings.replicas = 3;
     case.client(WRITES, Span::from_ms(5));
     let mut machine = case.build();
     machine.run_until(at(2_000), u64::MAX);
@@ -93,8 +95,8 @@ fn a_leaving_node_gives_away_what_it_held_and_nothing_else_moves() {
 #[test]
 fn a_node_that_is_gone_is_replaced_from_the_copies_that_are_left() {
     let mut case = Case::new("jump", "raft", 4, 40);
-    case.set("replicas", 3);
-    case.set("replace", Span::from_s(2).0);
+    case.layout.settings.replicas = 3;
+    case.layout.settings.replace = Span::from_s(2);
     case.client(WRITES, Span::from_ms(5)).home = Home::Node(NodeId(0));
     let mut machine = case.build();
     machine.run_until(at(1_500), u64::MAX);
@@ -129,8 +131,8 @@ fn a_protocol_that_can_lose_data_with_a_node_waits_for_it() {
 #[test]
 fn a_transfer_goes_on_after_a_crash_from_where_it_was() {
     let mut case = Case::new("ring", "single", 2, 200);
-    case.set("chunk", 2);
-    case.set("pause", Span::from_ms(40).0);
+    case.layout.settings.chunk = 2;
+    case.layout.settings.pause = Span::from_ms(40);
     let client = case.client(Mix { write: 1, ..Mix::default() }, Span::from_us(100));
     client.operations = Some(200);
     let mut machine = case.build();
@@ -161,8 +163,8 @@ fn a_transfer_goes_on_after_a_crash_from_where_it_was() {
 fn slower_transfers_disturb_less_and_take_longer() {
     let took = |pause_ms: u64| {
         let mut case = Case::new("ring", "single", 2, 200);
-        case.set("chunk", 4);
-        case.set("pause", Span::from_ms(pause_ms).0);
+        case.layout.settings.chunk = 4;
+        case.layout.settings.pause = Span::from_ms(pause_ms);
         case.client(Mix { write: 1, ..Mix::default() }, Span::from_us(100)).operations = Some(200);
         let mut machine = case.build();
         machine.run_until(at(1_500), u64::MAX);
@@ -177,7 +179,7 @@ fn slower_transfers_disturb_less_and_take_longer() {
 #[test]
 fn clients_learn_where_a_key_is_and_are_told_when_it_has_moved() {
     let mut case = Case::new("modulo", "single", 4, 12);
-    case.set("routing", 1);
+    case.layout.settings.routing = Routing::Redirect;
     case.client(WRITES, Span::from_ms(2)).home = Home::Node(NodeId(0));
     let mut machine = case.build();
     let told = |machine: &Cluster, from: usize| {
@@ -204,8 +206,8 @@ fn clients_learn_where_a_key_is_and_are_told_when_it_has_moved() {
 fn gathered_messages_travel_as_one() {
     let sent = |linger_ms: u64| {
         let mut case = Case::new("modulo", "quorum", 4, 40);
-        case.set("replicas", 3);
-        case.set("linger", Span::from_ms(linger_ms).0);
+        case.layout.settings.replicas = 3;
+        case.layout.settings.linger = Span::from_ms(linger_ms);
         for _ in 0..8 {
             case.client(WRITES, Span::from_ms(2));
         }
@@ -221,8 +223,8 @@ fn gathered_messages_travel_as_one() {
 #[test]
 fn a_hot_range_is_split_and_small_neighbours_are_joined() {
     let mut case = Case::new("range", "single", 4, 80);
-    case.set("hot", 200);
-    case.set("merge", 4);
+    case.layout.settings.hot = 200;
+    case.layout.settings.merge = 4;
     let client = case.client(WRITES, Span::from_ms(1));
     client.keys = netsplit_sim::setup::KeyPick::Zipf { exponent: 1.0 };
     let mut machine = case.build();
@@ -236,7 +238,7 @@ fn a_hot_range_is_split_and_small_neighbours_are_joined() {
 #[test]
 fn what_can_not_be_done_is_refused_and_changes_nothing() {
     let mut case = Case::new("modulo", "single", 2, 12);
-    case.set("controllers", 1);
+    case.layout.settings.controllers = 1;
     case.client(WRITES, Span::from_ms(5));
     let mut machine = case.build();
     machine.run_until(at(300), u64::MAX);
@@ -254,9 +256,9 @@ fn what_can_not_be_done_is_refused_and_changes_nothing() {
     }
     machine.run_until(at(600), u64::MAX);
     assert_eq!(newest(&machine), before);
-    let about = machine.about();
-    let refused = machine.trace().kept().iter().filter(|event| {
-        matches!(event.kind, EventKind::Noted { note, .. } if about.notes[usize::from(note)].name == "refused a change")
-    });
+    let refused =
+        machine.trace().kept().iter().filter(
+            |event| matches!(event.kind, EventKind::Noted { note, .. } if note == Note::Refused.kind()),
+        );
     assert_eq!(refused.count(), 6);
 }

@@ -4,6 +4,7 @@ use netsplit_protocols::portable::Portable;
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::ids::{ClientId, NodeId};
+use netsplit_sim::protocol::Configuration;
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
@@ -69,7 +70,7 @@ fn careless_movers_are_caught() {
 
 /// Seals some random members of a group at rest, and has clients ask every node afterwards. Answers with what
 /// was done all the same.
-pub(super) fn deaf<P: Portable>(parameters: &[u64], nodes: u16, seed: u64, sealed: u16) -> Done {
+pub(super) fn deaf<P: Portable>(parameters: &Configuration, nodes: u16, seed: u64, sealed: u16) -> Done {
     host::begin();
     let mut setup = clusters::racy(seed, nodes, nodes);
     for client in &mut setup.clients {
@@ -107,7 +108,7 @@ fn among_those_who_are_left_nothing_is_done_any_more() {
         for seed in 0..scaled(60) {
             let mut random = stream(seed, Purpose::Faults, 8, 0);
             let nodes = 1 + random.below(5) as u16;
-            let parameters = clusters::random_parameters(&about, nodes, &mut random);
+            let parameters = Configuration::from(clusters::random_parameters(&about, nodes, &mut random));
             let sealed = (tried.sealed_by)(&parameters, nodes);
             assert!(sealed <= nodes && sealed > nodes / 2, "{}: {sealed} of {nodes}", tried.id);
             let done = (tried.deaf)(&parameters, nodes, seed, sealed);

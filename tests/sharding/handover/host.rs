@@ -10,10 +10,13 @@ use std::collections::BTreeSet;
 
 use netsplit_protocols::portable::{Parcels, Portable};
 use netsplit_sim::durable::Durable;
-use netsplit_sim::frame::{Inspection, ReplicaView};
+use netsplit_sim::frame::ReplicaView;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Context, InnerEffects, Label, Protocol, Request, Token};
+use netsplit_sim::protocol::{
+    self, Commands, Context, Described, Drawing, InnerEffects, Kind, Label, Listed, Name, Order, Place,
+    Protocol, Request, Token,
+};
 
 /// Seals what runs here, for good.
 pub(super) const SEAL: u8 = 254;
@@ -57,7 +60,7 @@ fn generation() -> u32 {
 pub(super) struct Handover<P: Portable> {
     node: NodeId,
     nodes: u16,
-    parameters: Vec<u64>,
+    settings: P::Settings,
     disk: Disk<P>,
 }
 
@@ -81,7 +84,7 @@ impl<P: Portable> Durable for Disk<P> {
     fn synced(&mut self) {
         self.before = None;
         if let Some(replica) = &mut self.replica {
-            replica.stable().synced();
+            replica.disk().synced();
         }
     }
 
@@ -90,7 +93,7 @@ impl<P: Portable> Durable for Disk<P> {
             *self = *before;
         }
         if let Some(replica) = &mut self.replica {
-            replica.stable().lose_unsynced();
+            replica.disk().lose_unsynced();
         }
     }
 }
@@ -102,11 +105,31 @@ pub(super) struct OfGroup<M> {
     message: M,
 }
 
+impl<M: protocol::Message> protocol::Message for OfGroup<M> {
+    type Kind = M::Kind;
+
+    fn label(&self) -> Label {
+        self.message.label()
+    }
+
+    fn forge(&mut self, value: Value) {
+        self.message.forge(value);
+    }
+}
+
 /// A timer of one group.
 #[derive(Clone, Copy)]
 pub(super) struct TimerOfGroup<T> {
     generation: u32,
     timer: T,
+}
+
+impl<T: Described> Described for TimerOfGroup<T> {
+    const KINDS: &'static [Kind] = T::KINDS;
+
+    fn kind(&self) -> u8 {
+        self.timer.kind()
+    }
 }
 
 /// The member that runs on a node.
@@ -155,7 +178,7 @@ impl<P: Portable> Handover<P> {
         }
         context.hand_on(effects.fates);
         effects.visible.into_iter().for_each(|(key, op)| context.visible(key, op));
-        effects.notes.into_iter().for_each(|note| context.note(note));
+        effects.notes.into_iter().for_each(|note| context.environment().note(note));
         for (after, timer, id) in effects.timers {
             context.set_timer_as(id, after, TimerOfGroup { generation, timer });
         }
@@ -179,15 +202,43 @@ impl<P: Portable> Handover<P> {
         context.sync();
     }
 
+    fn on_command(&mut self, command: u8, target: Option<NodeId>, context: &mut Context<'_, Self>) {
+        match command {
+            SEAL if !PRESENT.with_borrow(|present| present.sealing) => {}
+            SEAL if self.disk.sealed && self.disk.generation == generation() => {}
+            SEAL if self.disk.generation == generation() => self.change(context, |disk| disk.sealed = true),
+            // It never started in the group that is sealed: it has nothing, and will not start there any more.
+            SEAL => self.change(context, |disk| {
+                *disk = Disk {
+                    generation: generation(),
+                    sealed: true,
+                    replica: None,
+                    before: disk.before.take(),
+                };
+            }),
+            START if self.disk.generation < generation() => self.start(context),
+            START => {}
+            command => {
+                let Some(command) = P::Command::at(command).filter(|command| P::allows(*command)) else {
+                    return;
+                };
+                let target = target.map(|node| member(node, self.nodes, self.disk.generation));
+                self.run(None, context, |replica, inner| {
+                    replica.on_order(Order::Command(command, target), inner)
+                });
+            }
+        }
+    }
+
     fn start(&mut self, context: &mut Context<'_, Self>) {
         let (me, nodes) = (member(self.node, self.nodes, generation()), self.nodes);
         let disk = PRESENT.with_borrow(|present| {
             let parcels = present.parcels.as_ref()?.downcast_ref::<Parcels<P>>()?;
-            Some(P::unpack(me, nodes, &self.parameters, present.generation, parcels))
+            Some(P::unpack(me, nodes, &self.settings, present.generation, parcels))
         });
         let Some(disk) = disk else { return };
         let before = self.shown();
-        let replica = P::boot(me, nodes, &self.parameters, disk);
+        let replica = P::boot(me, nodes, &self.settings, disk);
         self.change(context, |disk| {
             *disk = Disk {
                 generation: generation(),
@@ -204,26 +255,35 @@ impl<P: Portable> Handover<P> {
 }
 
 impl<P: Portable> Protocol for Handover<P> {
+    type Settings = P::Settings;
     type Message = OfGroup<P::Message>;
     type Timer = TimerOfGroup<P::Timer>;
-    type Stable = Disk<P>;
+    type Note = P::Note;
+    type Command = Listed;
+    type Disk = Disk<P>;
 
-    fn about() -> About {
-        P::about()
-    }
+    const NAME: Name = P::NAME;
+    const DRAWING: Drawing<Self> = Drawing {
+        inspect: |node, inspection| {
+            if let Some(replica) = node.replica() {
+                (P::DRAWING.inspect)(replica, inspection);
+            }
+        },
+        ..Drawing::NONE
+    };
 
-    fn boot(node: NodeId, nodes: u16, parameters: &[u64], mut disk: Disk<P>) -> Self {
+    fn boot(node: NodeId, nodes: u16, settings: &P::Settings, mut disk: Disk<P>) -> Self {
         let me = member(node, nodes, disk.generation);
         let stable = match disk.replica.take() {
-            Some(mut replica) => Some(std::mem::take(replica.stable())),
-            None if disk.generation == 0 && !disk.sealed => Some(P::Stable::default()),
+            Some(mut replica) => Some(std::mem::take(replica.disk())),
+            None if disk.generation == 0 && !disk.sealed => Some(P::Disk::default()),
             None => None,
         };
-        disk.replica = stable.map(|stable| P::boot(me, nodes, parameters, stable));
-        Self { node, nodes, parameters: parameters.to_vec(), disk }
+        disk.replica = stable.map(|stable| P::boot(me, nodes, settings, stable));
+        Self { node, nodes, settings: settings.clone(), disk }
     }
 
-    fn stable(&mut self) -> &mut Disk<P> {
+    fn disk(&mut self) -> &mut Disk<P> {
         &mut self.disk
     }
 
@@ -250,45 +310,15 @@ impl<P: Portable> Protocol for Handover<P> {
         }
     }
 
-    fn on_configure(&mut self, parameters: &[u64], context: &mut Context<'_, Self>) {
-        self.parameters = parameters.to_vec();
-        self.run(None, context, |replica, inner| replica.on_configure(parameters, inner));
-    }
-
-    fn on_command(&mut self, command: u8, target: Option<NodeId>, context: &mut Context<'_, Self>) {
-        match command {
-            SEAL if !PRESENT.with_borrow(|present| present.sealing) => {}
-            SEAL if self.disk.sealed && self.disk.generation == generation() => {}
-            SEAL if self.disk.generation == generation() => self.change(context, |disk| disk.sealed = true),
-            // It never started in the group that is sealed: it has nothing, and will not start there any more.
-            SEAL => self.change(context, |disk| {
-                *disk = Disk {
-                    generation: generation(),
-                    sealed: true,
-                    replica: None,
-                    before: disk.before.take(),
-                };
-            }),
-            START if self.disk.generation < generation() => self.start(context),
-            START => {}
-            command if P::allows(command) => {
-                let target = target.map(|node| member(node, self.nodes, self.disk.generation));
-                self.run(None, context, |replica, inner| replica.on_command(command, target, inner));
+    fn on_order(&mut self, order: Order<'_, Self>, context: &mut Context<'_, Self>) {
+        match order {
+            Order::Configure(settings) => {
+                self.settings = settings.clone();
+                self.run(None, context, |replica, inner| replica.on_order(Order::Configure(settings), inner));
             }
-            _ => {}
+            Order::Command(Listed(command), target) => self.on_command(command, target, context),
+            Order::Reshape(..) => {}
         }
-    }
-
-    fn forge(message: &mut Self::Message, value: Value) {
-        P::forge(&mut message.message, value);
-    }
-
-    fn label(message: &Self::Message) -> Label {
-        P::label(&message.message)
-    }
-
-    fn timer_label(timer: Self::Timer) -> u8 {
-        P::timer_label(timer.timer)
     }
 
     fn view(&self, view: &mut ReplicaView) {
@@ -300,15 +330,9 @@ impl<P: Portable> Protocol for Handover<P> {
         }
     }
 
-    fn inspect(&self, inspection: &mut Inspection) {
-        if let Some(replica) = &self.disk.replica {
-            replica.inspect(inspection);
-        }
-    }
-
     /// What is handed on lies with the mover, where the kernel can't see it.
-    fn keeps(&self, _written: &Written) -> bool {
-        true
+    fn keeps(&self, _written: &Written, place: Place) -> bool {
+        place == Place::Disk
     }
 
     fn footprint(&self) -> usize {

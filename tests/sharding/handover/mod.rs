@@ -22,7 +22,7 @@ use netsplit_protocols::{Entry, find};
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{History, Outcome};
 use netsplit_sim::ids::{Key, Version};
-use netsplit_sim::protocol::{Parameter, Promise};
+use netsplit_sim::protocol::{Configuration, Parameter, Promise, Settings};
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::time::{Span, Time};
 use netsplit_tests::trials::{Subject, Trial, broken};
@@ -39,8 +39,8 @@ struct Tried {
     /// A trial with changes of hands in it.
     trial: fn(&Entry, u64, Careless) -> Report,
     /// Seals members, and tells which later operations are done all the same.
-    deaf: fn(&[u64], u16, u64, u16) -> Done,
-    sealed_by: fn(&[u64], u16) -> u16,
+    deaf: fn(&Configuration, u16, u64, u16) -> Done,
+    sealed_by: fn(&Configuration, u16) -> u16,
 }
 
 const ALL: [Tried; 6] = [
@@ -53,7 +53,12 @@ const ALL: [Tried; 6] = [
 ];
 
 const fn tried<P: Portable>(id: &'static str) -> Tried {
-    Tried { id, trial: trial::<P>, deaf: guarantees::deaf::<P>, sealed_by: P::sealed_by }
+    Tried {
+        id,
+        trial: trial::<P>,
+        deaf: guarantees::deaf::<P>,
+        sealed_by: |configuration, members| P::sealed_by(&P::Settings::read(configuration), members),
+    }
 }
 
 impl Tried {
@@ -63,14 +68,14 @@ impl Tried {
 }
 
 /// The parameters of a protocol in a group of this size: these, and the defaults for the rest.
-fn parameters(id: &str, nodes: u16, chosen: &[(&str, u64)]) -> Vec<u64> {
+fn parameters(id: &str, nodes: u16, chosen: &[(&str, u64)]) -> Configuration {
     let about = (find(id).expect("it is registered").about)();
     let value = |parameter: &Parameter| {
         let chosen = chosen.iter().find(|(name, _)| *name == parameter.id);
         chosen.map_or_else(|| parameter.range.default_value(nodes), |(_, value)| *value)
     };
     assert!(chosen.iter().all(|(name, _)| about.parameters.iter().any(|known| known.id == *name)));
-    about.parameters.iter().map(value).collect()
+    about.parameters.iter().map(value).collect::<Vec<_>>().into()
 }
 
 /// What a trial came to.

@@ -10,6 +10,7 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::durable::Durable;
 use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::protocol::{Configuration, Settings};
 use netsplit_sim::random::Random;
 use netsplit_sim::time::Time;
 
@@ -38,7 +39,7 @@ pub(super) struct Done {
 pub(super) struct Mover<P: Portable> {
     random: Random,
     careless: Careless,
-    parameters: Vec<u64>,
+    settings: P::Settings,
     nodes: u16,
     keys: u32,
     generation: u32,
@@ -85,7 +86,7 @@ pub(super) fn best<P: Portable>(replicas: Vec<&P>) -> Vec<&P> {
 impl<P: Portable> Mover<P> {
     pub(super) fn new(
         random: Random,
-        parameters: &[u64],
+        configuration: &Configuration,
         nodes: u16,
         keys: u32,
         mut due: Vec<Time>,
@@ -96,7 +97,7 @@ impl<P: Portable> Mover<P> {
         Self {
             random,
             careless,
-            parameters: parameters.to_vec(),
+            settings: P::Settings::read(configuration),
             nodes,
             keys,
             generation: 0,
@@ -151,7 +152,7 @@ impl<P: Portable> Mover<P> {
 
     /// How many it seals.
     fn needed(&self) -> usize {
-        let needed = P::sealed_by(&self.parameters, self.nodes);
+        let needed = P::sealed_by(&self.settings, self.nodes);
         // Even a careless mover needs one replica to take the data from.
         let is_short = self.careless == Careless::SealsOneFewer && self.sealed.values().any(Option::is_some);
         usize::from(if is_short { (needed - 1).max(1) } else { needed })
@@ -227,11 +228,11 @@ impl<P: Portable> Mover<P> {
         let generation = self.generation + 1;
         let unpacked = |loses: bool| -> Vec<P> {
             let boot = |me| {
-                let mut disk = P::unpack(me, self.nodes, &self.parameters, generation, parcels);
+                let mut disk = P::unpack(me, self.nodes, &self.settings, generation, parcels);
                 if loses {
                     disk.lose_unsynced();
                 }
-                P::boot(me, self.nodes, &self.parameters, disk)
+                P::boot(me, self.nodes, &self.settings, disk)
             };
             self.nodes().map(boot).collect()
         };

@@ -1,22 +1,23 @@
 //! Properties of every scheme, under any parameters and after any changes.
 
-use netsplit_protocols::partitioning::{ALL, Block, Layout};
+use netsplit_protocols::partitioning::{ALL, Block, Layout, Partitioned};
 use netsplit_sim::action::Reshape;
 use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::layout::Placement;
 use netsplit_sim::random::{Purpose, Random, stream};
 use netsplit_test_seeds::scaled;
 
-use super::{common, ids, key, layout, schemes};
+use super::{ids, key, layout, schemes};
 
 /// Changes tried on each layout.
 const CHANGES: usize = 25;
 
 /// A layout of any size, with any parameters, any blocks and pins.
-pub(super) fn any_layout(scheme: &str, random: &mut Random) -> Layout {
+fn any_layout(scheme: &str, random: &mut Random) -> Layout {
     let (keys, nodes) = (1 + random.below(60) as u32, 1 + random.below(9) as u16);
-    let mut layout = layout(scheme, keys, nodes, 1 + random.below(5));
-    layout.common[common("placement")] = random.below(2);
-    layout.common[common("tag")] = 1 + random.below(3) * random.below(8);
+    let mut layout = layout(scheme, keys, nodes, 1 + random.below(5) as u16);
+    layout.settings.placement = [Placement::Next, Placement::Spread][random.below(2) as usize];
+    layout.settings.tag = 1 + random.below(3) * random.below(8);
     let about = (layout.partitioner().about)();
     for (value, parameter) in layout.own.iter_mut().zip(&about.parameters) {
         let (least, most) = parameter.range.bounds(nodes);
@@ -43,7 +44,7 @@ fn some_nodes(random: &mut Random, nodes: u16) -> Vec<NodeId> {
     (0..count).map(|_| all.swap_remove(random.below(all.len() as u64) as usize)).collect()
 }
 
-pub(super) fn any_change(random: &mut Random, layout: &Layout) -> Reshape {
+fn any_change(random: &mut Random, layout: &Layout) -> Reshape {
     let node = |random: &mut Random| NodeId(random.below(layout.regions.len() as u64 + 1) as u16);
     match random.below(7) {
         0 => Reshape::Join(node(random)),
@@ -152,7 +153,7 @@ fn a_layout_does_not_depend_on_the_order_in_which_it_came_about() {
 fn keys_with_one_tag_stay_together() {
     for scheme in schemes() {
         let mut layout = layout(scheme, 120, 5, 2);
-        layout.common[common("tag")] = 10;
+        layout.settings.tag = 10;
         let owners = super::owners(&layout);
         if !(layout.partitioner().about)().ordered {
             for tenant in owners.chunks(10) {

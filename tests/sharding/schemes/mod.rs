@@ -14,40 +14,27 @@ mod rules;
 
 mod sites;
 
-mod encoding;
-
-use netsplit_protocols::partitioning::layout::parameters;
-use netsplit_protocols::partitioning::{ALL, Layout, Wanted};
+use netsplit_protocols::partitioning::{ALL, Layout, Partitioned, ShardSettings, Wanted};
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::protocol::Parameter;
+use netsplit_sim::protocol::Settings as _;
 use netsplit_sim::random::Random;
 
-/// The place of a common parameter.
-fn common(id: &str) -> usize {
-    parameters().iter().position(|parameter| parameter.id == id).expect("there is such a parameter")
-}
-
 /// A layout with everything by default, over nodes from n1 on, each in a region of its own but for every third.
-fn layout(scheme: &str, keys: u32, nodes: u16, copies: u64) -> Layout {
+fn layout(scheme: &str, keys: u32, nodes: u16, replicas: u16) -> Layout {
     let scheme = ALL.iter().position(|entry| (entry.about)().id == scheme).expect("there is such a scheme");
-    let defaults = |parameters: Vec<Parameter>| -> Vec<u64> {
-        parameters.iter().map(|parameter| parameter.range.default_value(nodes)).collect()
-    };
-    let mut layout = Layout {
+    let own = (ALL[scheme].about)().parameters;
+    Layout {
         keys,
         nodes: ids(0..nodes),
         // There are spares, too.
         regions: (0..nodes + 4).map(|node| node / 3).collect(),
         rooms: Vec::new(),
         scheme: scheme as u16,
-        protocol: 0,
-        common: defaults(parameters()),
-        own: defaults((ALL[scheme].about)().parameters),
+        settings: ShardSettings { replicas, ..ShardSettings::defaults(nodes) },
+        own: own.iter().map(|parameter| parameter.range.default_value(nodes)).collect(),
         blocks: Vec::new(),
         pins: Vec::new(),
-    };
-    layout.common[common("replicas")] = copies;
-    layout
+    }
 }
 
 fn ids(nodes: impl IntoIterator<Item = u16>) -> Vec<NodeId> {

@@ -1,11 +1,11 @@
 //! The keys that move when nodes join or leave.
 
 use netsplit_protocols::partitioning::measure::{self, Moved};
-use netsplit_protocols::partitioning::{Layout, Wanted};
+use netsplit_protocols::partitioning::{Layout, Partitioned, Wanted};
 use netsplit_sim::action::Reshape;
 use netsplit_sim::ids::{Key, NodeId};
 
-use super::{common, ids, layout, owners};
+use super::{ids, layout, owners};
 
 fn changed(before: &Layout, change: &Reshape) -> Layout {
     let mut after = before.clone();
@@ -160,9 +160,7 @@ fn moves_are_counted_by_hand() {
 fn the_only_controller_and_the_last_replicas_can_not_leave() {
     let mut layout = layout("ring", 100, 4, 3);
     assert_eq!(layout.clone().reshape(&Reshape::Leave(NodeId(0))), Ok(()));
-    let controllers =
-        netsplit_protocols::partitioning::layout::parameters().iter().position(|one| one.id == "controllers");
-    layout.common[controllers.expect("every scheme has it")] = 1;
+    layout.settings.controllers = 1;
     for node in [0, 4, 9] {
         assert!(layout.reshape(&Reshape::Leave(NodeId(node))).is_err(), "{node}");
     }
@@ -170,6 +168,6 @@ fn the_only_controller_and_the_last_replicas_can_not_leave() {
     assert!(layout.reshape(&Reshape::Join(NodeId(8))).is_err());
     assert_eq!(layout.reshape(&Reshape::Leave(NodeId(3))), Ok(()));
     assert!(layout.reshape(&Reshape::Remove(NodeId(2))).is_err());
-    layout.common[common("replicas")] = 9;
+    layout.settings.replicas = 9;
     assert_eq!(layout.copies(), 3);
 }

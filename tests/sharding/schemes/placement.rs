@@ -2,8 +2,9 @@
 
 use netsplit_protocols::partitioning::placement;
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::layout::Placement;
 
-use super::{common, ids, layout, owners, schemes};
+use super::{ids, layout, owners, schemes};
 
 #[test]
 fn copies_are_at_the_next_nodes_or_in_other_regions() {
@@ -11,9 +12,9 @@ fn copies_are_at_the_next_nodes_or_in_other_regions() {
     layout.regions = vec![0, 0, 0, 1, 1, 2];
     let order = ids([1, 2, 0, 4, 3, 5]);
     assert_eq!(placement::owners(&layout, &order), ids([1, 2, 0]));
-    layout.common[common("placement")] = 1;
+    layout.settings.placement = Placement::Spread;
     assert_eq!(placement::owners(&layout, &order), ids([1, 4, 5]));
-    layout.common[common("replicas")] = 5;
+    layout.settings.replicas = 5;
     // Each region once, and then on in the order of preference.
     assert_eq!(placement::owners(&layout, &order), ids([1, 4, 5, 2, 0]));
     layout.regions = vec![0; 6];
@@ -25,7 +26,7 @@ fn every_scheme_spreads_copies_over_regions_and_leaves_the_first_where_it_is() {
     for scheme in schemes() {
         let mut layout = layout(scheme, 300, 9, 3);
         let next = owners(&layout);
-        layout.common[common("placement")] = 1;
+        layout.settings.placement = Placement::Spread;
         let region = |node: &NodeId| layout.regions[node.index()];
         for (spread, next) in owners(&layout).iter().zip(&next) {
             assert_eq!(spread[0], next[0], "{scheme}");

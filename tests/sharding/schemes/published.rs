@@ -1,7 +1,7 @@
 //! Compares the schemes with their published results.
 
 use netsplit_protocols::partitioning::figures::{self, Figure};
-use netsplit_protocols::partitioning::{bounded, hash, jump, measure, modulo, ring};
+use netsplit_protocols::partitioning::{Partitioned, bounded, hash, jump, measure, modulo, ring};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::random::{Purpose, stream};
 

@@ -1,6 +1,6 @@
 //! Split points, and a directory.
 
-use netsplit_protocols::partitioning::{Block, Layout};
+use netsplit_protocols::partitioning::{Block, Layout, Partitioned};
 use netsplit_sim::action::Reshape;
 use netsplit_sim::ids::{Key, NodeId};
 

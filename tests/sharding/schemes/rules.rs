@@ -1,18 +1,18 @@
 //! The rules that split and merge ranges automatically.
 
-use netsplit_protocols::partitioning::{Layout, measure};
+use netsplit_protocols::partitioning::{Layout, Partitioned, measure};
 use netsplit_sim::action::Reshape;
 use netsplit_sim::ids::Key;
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_test_seeds::scaled;
 
-use super::{common, firsts, ids, layout, leads, schemes};
+use super::{firsts, ids, layout, leads, schemes};
 
 fn with_rules(keys: u32, nodes: u16, split: u64, hot: u64, merge: u64) -> Layout {
     let mut layout = layout("range", keys, nodes, 1);
-    layout.common[common("split")] = split;
-    layout.common[common("hot")] = hot;
-    layout.common[common("merge")] = merge;
+    layout.settings.split = split;
+    layout.settings.hot = hot;
+    layout.settings.merge = merge;
     layout
 }
 

@@ -1,6 +1,6 @@
 //! Every scheme keeps data at the sites that have replicas, after any changes that the scheme places by itself.
 
-use netsplit_protocols::partitioning::Layout;
+use netsplit_protocols::partitioning::{Layout, Partitioned};
 use netsplit_sim::action::Reshape;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::random::{Purpose, stream};

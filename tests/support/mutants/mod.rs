@@ -4,9 +4,6 @@
 //! Most are the deliberate flaws in the registry. Those of the sharding layer, and those that wrap a protocol, exist only here.
 
 use netsplit_protocols::flaws::Detection;
-use netsplit_sim::cluster::Cluster;
-use netsplit_sim::history::CallKind;
-use netsplit_sim::protocol::{Contract, Protocol};
 
 use crate::membership_trials;
 use crate::trials::Subject;
@@ -27,31 +24,9 @@ impl Bug {
     /// The same subject without the bug, or `None` if the subject doesn't run in the sharding layer.
     #[must_use]
     pub fn correct_sharded_subject(&self) -> Option<Subject> {
-        let is_in_layer = self.subject.split.is_some() || !self.subject.choices.is_empty();
+        let is_in_layer = self.subject.scheme.is_some() || !self.subject.choices.is_empty();
         let entry = netsplit_protocols::find((self.subject.about)().id).filter(|_| is_in_layer)?;
         Some(Subject { build: entry.sharded?, flaw: 0, ..self.subject })
-    }
-}
-
-fn bug<P: Protocol>(
-    name: &'static str,
-    contract: fn(&[u64], u16) -> Contract,
-    calls: fn(&[u64]) -> Vec<CallKind>,
-) -> Bug {
-    let build = Cluster::new::<P>;
-    Bug {
-        name,
-        subject: Subject {
-            about: P::about,
-            build,
-            contract,
-            calls,
-            split: None,
-            by_hand: false,
-            flaw: 0,
-            choices: &[],
-            has_sessions: false,
-        },
     }
 }
 

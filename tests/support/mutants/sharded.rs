@@ -1,23 +1,23 @@
 //! Clusters with shards that are broken where shards change hands.
 
 use netsplit_protocols::atomic_register::AtomicRegister;
-use netsplit_protocols::partitioning;
 use netsplit_protocols::portable::Portable;
 use netsplit_protocols::primary_backup::PrimaryBackup;
 use netsplit_protocols::raft::Raft;
 use netsplit_protocols::sharded::{Flaw, build_with};
 use netsplit_protocols::single_copy::SingleCopy;
-use netsplit_sim::cluster::Cluster;
-use netsplit_sim::setup::Setup;
+use netsplit_protocols::{Build, partitioning};
 
 use super::Bug;
 use crate::membership_trials;
-use crate::trials::{Sharding, Subject};
+use crate::trials::Subject;
 
 /// A macro, because a subject's `build` is a function pointer, which can't capture the flaw.
 macro_rules! bug {
     ($protocol:ty, $flaw:ident, $name:literal) => {
-        bug::<$protocol>($name, |setup, words| build_with::<$protocol>(Some(Flaw::$flaw), setup, words))
+        bug::<$protocol>($name, |setup, configuration| {
+            build_with::<$protocol>(Some(Flaw::$flaw), setup, configuration)
+        })
     };
 }
 
@@ -35,7 +35,9 @@ pub(super) fn bugs() -> Vec<Bug> {
         Bug {
             name: "a backup promotes itself without the controller",
             subject: Subject {
-                build: |setup, words| build_with::<PrimaryBackup>(Some(Flaw::PromotesItself), setup, words),
+                build: |setup, configuration| {
+                    build_with::<PrimaryBackup>(Some(Flaw::PromotesItself), setup, configuration)
+                },
                 ..membership_trials::subject(
                     &netsplit_protocols::PRIMARY_BACKUP,
                     membership_trials::FAILOVER,
@@ -46,12 +48,9 @@ pub(super) fn bugs() -> Vec<Bug> {
     ]
 }
 
-fn bug<P: Portable>(name: &'static str, build: fn(&Setup, &[u64]) -> Cluster) -> Bug {
-    let places = |id| netsplit_protocols::ALL.iter().position(|entry| (entry.about)().id == id);
-    let protocol = places(P::about().id).expect("registered");
+fn bug<P: Portable>(name: &'static str, build: Build) -> Bug {
     let scheme =
         partitioning::ALL.iter().position(|scheme| (scheme.about)().id == "ring").expect("registered");
-    let split = Sharding { scheme: scheme as u16, protocol: protocol as u16 };
-    let entry = &netsplit_protocols::ALL[protocol];
-    Bug { name, subject: Subject { build, split: Some(split), ..Subject::from(entry) } }
+    let entry = netsplit_protocols::find(P::NAME.id).expect("registered");
+    Bug { name, subject: Subject { build, scheme: Some(scheme as u16), ..Subject::from(entry) } }
 }

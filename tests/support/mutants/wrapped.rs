@@ -1,47 +1,40 @@
 //! Flaws that wrap a protocol: a node that finds its disk empty, a response that comes too early, and a read without a token.
 
+use netsplit_protocols::prelude::*;
+use netsplit_protocols::profile::Profile;
 use netsplit_protocols::{
-    atomic_register, gossip, primary_backup, quorum, raft, single_copy, two_phase_commit,
+    Entry, atomic_register, gossip, primary_backup, quorum, raft, single_copy, two_phase_commit,
 };
-use netsplit_sim::frame::{Inspection, ReplicaView};
-use netsplit_sim::history::{Call, CallKind};
-use netsplit_sim::ids::{NodeId, Value, Version};
-use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Ask, Context, Contract, Label, Protocol, Request};
+use netsplit_sim::protocol::Ask;
 
-use super::{Bug, bug};
-
-type ContractOf = fn(&[u64], u16) -> Contract;
-type CallsOf = fn(&[u64]) -> Vec<CallKind>;
+use super::Bug;
+use crate::trials::Subject;
 
 /// Each flaw in every protocol that it can affect.
 pub(super) fn bugs() -> Vec<Bug> {
-    fn of<P: Protocol>(contract: ContractOf, calls: CallsOf) -> [Bug; 2] {
-        [
-            bug::<Mutant<P, Amnesia>>(Amnesia::NAME, contract, calls),
-            bug::<Mutant<P, Eager>>(Eager::NAME, contract, calls),
-        ]
+    fn of<P: Protocol<Settings: Guarantees>>() -> [Bug; 2] {
+        [bug::<P, Amnesia>(), bug::<P, Eager>()]
     }
-    let mut untracked = bug::<Mutant<primary_backup::PrimaryBackup, UntrackedReads>>(
-        UntrackedReads::NAME,
-        primary_backup::contract,
-        primary_backup::calls,
-    );
+    let mut untracked = bug::<primary_backup::PrimaryBackup, UntrackedReads>();
     untracked.subject.has_sessions = true;
     [
-        of::<single_copy::SingleCopy>(single_copy::contract, single_copy::calls),
-        of::<primary_backup::PrimaryBackup>(primary_backup::contract, primary_backup::calls),
-        of::<quorum::Quorum>(quorum::contract, quorum::calls),
-        of::<atomic_register::AtomicRegister>(atomic_register::contract, atomic_register::calls),
-        of::<raft::Raft>(raft::contract, raft::calls),
-        of::<two_phase_commit::TwoPhaseCommit>(two_phase_commit::contract, two_phase_commit::calls),
+        of::<single_copy::SingleCopy>(),
+        of::<primary_backup::PrimaryBackup>(),
+        of::<quorum::Quorum>(),
+        of::<atomic_register::AtomicRegister>(),
+        of::<raft::Raft>(),
+        of::<two_phase_commit::TwoPhaseCommit>(),
     ]
     .into_iter()
     .flatten()
     // Gossip answers at once anyway, so for it the second is no flaw.
-    .chain([bug::<Mutant<gossip::Gossip, Amnesia>>(Amnesia::NAME, gossip::contract, gossip::calls)])
-    .chain([untracked])
+    .chain([bug::<gossip::Gossip, Amnesia>(), untracked])
     .collect()
+}
+
+fn bug<P: Protocol<Settings: Guarantees>, F: Flaw>() -> Bug {
+    let entry = Entry::unshardable::<Mutant<P, F>>(0, &Profile::DEFAULT);
+    Bug { name: F::NAME, subject: Subject { by_hand: false, ..Subject::from(&entry) } }
 }
 
 /// What is broken about a [`Mutant`].
@@ -106,21 +99,28 @@ impl<P: Protocol, F: Flaw> Mutant<P, F> {
 }
 
 impl<P: Protocol, F: Flaw> Protocol for Mutant<P, F> {
+    type Settings = P::Settings;
     type Message = P::Message;
     type Timer = P::Timer;
-    type Stable = P::Stable;
+    type Note = P::Note;
+    type Command = P::Command;
+    type Disk = P::Disk;
 
-    fn about() -> About {
-        P::about()
+    const NAME: Name = P::NAME;
+    const ABILITIES: Abilities<Self> =
+        Abilities { transactions: P::ABILITIES.transactions, ..Abilities::NONE };
+    const DRAWING: Drawing<Self> = Drawing {
+        inspect: |mutant, inspection| (P::DRAWING.inspect)(&mutant.inner, inspection),
+        ..Drawing::NONE
+    };
+
+    fn boot(me: NodeId, nodes: u16, settings: &P::Settings, disk: P::Disk) -> Self {
+        let disk = if F::FORGETS { P::Disk::default() } else { disk };
+        Self { inner: P::boot(me, nodes, settings, disk), flaw: std::marker::PhantomData }
     }
 
-    fn boot(me: NodeId, nodes: u16, parameters: &[u64], stable: P::Stable) -> Self {
-        let stable = if F::FORGETS { P::Stable::default() } else { stable };
-        Self { inner: P::boot(me, nodes, parameters, stable), flaw: std::marker::PhantomData }
-    }
-
-    fn stable(&mut self) -> &mut P::Stable {
-        self.inner.stable()
+    fn disk(&mut self) -> &mut P::Disk {
+        self.inner.disk()
     }
 
     fn on_start(&mut self, context: &mut Context<'_, Self>) {
@@ -159,40 +159,21 @@ impl<P: Protocol, F: Flaw> Protocol for Mutant<P, F> {
         self.inner(context, |inner, context| inner.on_timer(timer, context));
     }
 
-    fn on_configure(&mut self, parameters: &[u64], context: &mut Context<'_, Self>) {
-        self.inner(context, |inner, context| inner.on_configure(parameters, context));
-    }
-
-    fn on_command(&mut self, command: u8, target: Option<NodeId>, context: &mut Context<'_, Self>) {
-        self.inner(context, |inner, context| inner.on_command(command, target, context));
-    }
-
-    fn forge(message: &mut P::Message, value: Value) {
-        P::forge(message, value);
-    }
-
-    fn label(message: &P::Message) -> Label {
-        P::label(message)
-    }
-
-    fn timer_label(timer: P::Timer) -> u8 {
-        P::timer_label(timer)
+    fn on_order(&mut self, order: Order<'_, Self>, context: &mut Context<'_, Self>) {
+        let order = match order {
+            Order::Configure(settings) => Order::Configure(settings),
+            Order::Command(command, target) => Order::Command(command, target),
+            Order::Reshape(number, change) => Order::Reshape(number, change),
+        };
+        self.inner(context, |inner, context| inner.on_order(order, context));
     }
 
     fn view(&self, view: &mut ReplicaView) {
         self.inner.view(view);
     }
 
-    fn inspect(&self, inspection: &mut Inspection) {
-        self.inner.inspect(inspection);
-    }
-
-    fn keeps(&self, written: &Written) -> bool {
-        self.inner.keeps(written)
-    }
-
-    fn remembers(&self, written: &Written) -> bool {
-        self.inner.remembers(written)
+    fn keeps(&self, written: &Written, place: Place) -> bool {
+        self.inner.keeps(written, place)
     }
 
     fn footprint(&self) -> usize {

@@ -59,7 +59,8 @@ fn shards(session: &Session, world: World<'_>) -> Vec<(Vec<Key>, Vec<NodeId>)> {
 
 fn check_phase(session: &mut Session, world: World<'_>, window: Window) -> Result<(), String> {
     let rule = Rule::of(world.case.mode);
-    let mut requests = session.requests(Window { to: session.now(), ..window });
+    let now = session.now();
+    let mut requests = session.requests(Window { to: now, ..window });
     requests.retain(|request| window.contains(request.called));
     assert!(requests.len() >= 10, "seed {} has too few requests", world.case.seed);
     let operations = &session.cluster().history().operations;
@@ -131,7 +132,8 @@ fn check_history(session: &mut Session, case: &Case) -> Result<(), String> {
     if lost > 0 && !may_lose && !resends_leaderless_writes(case) {
         return Err(format!("{lost} writes are lost"));
     }
-    let requests = session.requests(Window { from: Time::ZERO, to: session.now() });
+    let now = session.now();
+    let requests = session.requests(Window { from: Time::ZERO, to: now });
     let operations = &session.cluster().history().operations;
     let mut fresh = requests.iter().filter(|request| request.versions_behind == Some(0));
     match fresh.find(|read| misses_own_write(&operations[read.op.index()], operations)) {

@@ -110,12 +110,12 @@ impl<'a> Injector<'a> {
                 0 => client.pace = Pace::Silent,
                 started => client.operations = Some(started as u32),
             }
-            let _ = self.session.act(Action::SetPace(id, Pace::Silent));
+            let _ = self.session.edit().act(Action::SetPace(id, Pace::Silent));
         }
     }
 
     fn act(&mut self, action: Action, planned: PlannedFault) {
-        if self.session.act(action).is_ok() {
+        if self.session.edit().act(action).is_ok() {
             let now = self.session.now();
             let step = self.session.scenario().script.iter().rfind(|step| step.at <= now);
             self.steps.extend(step.map(|step| (step.clone(), planned)));

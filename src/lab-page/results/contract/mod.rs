@@ -145,7 +145,7 @@ mod tests {
             let about = (entry.about)();
             let parameters: Vec<u64> =
                 about.parameters.iter().map(|parameter| parameter.range.default_value(5)).collect();
-            let contract = (entry.contract)(&parameters, 5);
+            let contract = (entry.contract)(&parameters.into(), 5);
             assert_eq!(contract.tolerances.len(), netsplit_sim::protocol::Fault::ALL.len());
             assert!(about.summary.ends_with('.') && !about.paper.is_empty());
         }

@@ -248,7 +248,8 @@ fn a_locked_run_or_a_comparison_is_not_edited() {
         let found = find(&mut lab, "linearizable", "clocks", 20).expect("a skewed clock reorders writes");
         replayed(&mut lab, &found);
         assert!(
-            !lab.run(Side::A).session.can_undo() && !lab.fault_search.can_return_to_own_run(&lab.workspace)
+            !lab.run(Side::A).session.changes().can_undo()
+                && !lab.fault_search.can_return_to_own_run(&lab.workspace)
         );
     }
 }

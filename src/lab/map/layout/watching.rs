@@ -55,7 +55,7 @@ impl Map<'_> {
         let run = self.run;
         let has_cells = |values: &Values| {
             values.history.key == Key::QUIET
-                && (run.session.recovery().has_log || !values.history.is_register())
+                && (run.session.profile().recovery.has_log || !values.history.is_register())
         };
         run.values.as_ref().is_some_and(has_cells)
             && run.frame.nodes.len() <= MOST_WIDE_CARDS

@@ -162,7 +162,8 @@ impl Map<'_> {
         for lie in Lie::ALL.into_iter().filter(|lie| node.lie != Some(*lie)) {
             lies.item(lie.id(), lie_title(lie), lie.summary(), Action::Lie(id, Some(lie)));
         }
-        let (about, values, nodes) = (self.run.session.about(), &node.parameters, scenario.group_size());
+        let (about, values, nodes) =
+            (self.run.session.about(), &node.configuration.values, scenario.group_size());
         let own = now(&|form| controls::parameters(about, &mut values.clone(), nodes, form));
         // A script's parameters only say which guarantees to check.
         if !self.run.is_scripted() {

@@ -2,7 +2,7 @@
 
 use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
-use netsplit_sim::reasons;
+use netsplit_sim::reasons::Reason;
 
 use super::{joined, texts};
 use crate::geometry::{Curve, Point};
@@ -260,7 +260,7 @@ fn verb(run: &Run, request: &Operation) -> &'static str {
         (Outcome::Pending, _) if matches!(request.call, Call::Add { amount: 0.., .. }) => texts::ADDING,
         (Outcome::Pending, _) => texts::WRITING,
         (Outcome::Unknown(_), CallKind::Read) => texts::READ_FAILED,
-        (Outcome::Unknown(reasons::CLIENT_TIMEOUT), _) => texts::TIMED_OUT,
+        (Outcome::Unknown(Reason::ClientTimeout), _) => texts::TIMED_OUT,
         (Outcome::Unknown(_), _) => texts::MAY_HAVE_WRITTEN,
         (Outcome::Refused(_) | Outcome::NotSwapped, _) => texts::REFUSED,
         (_, CallKind::Read) if run.has_shops() => texts::SAW,

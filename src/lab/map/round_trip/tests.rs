@@ -51,9 +51,9 @@ fn the_estimate_during_a_drag_is_what_the_run_then_measures() {
     let with_defaults = |entry: &netsplit_protocols::Entry| {
         let scenario = world((entry.about)().id, &[]);
         // Consensus runs only for the first write to a key.
-        if entry.purpose() == Purpose::Consensus { Scenario { keys: 1_000, ..scenario } } else { scenario }
+        if entry.purpose == Purpose::Consensus { Scenario { keys: 1_000, ..scenario } } else { scenario }
     };
-    let predictable = netsplit_protocols::ALL.iter().filter(|entry| entry.purpose() != Purpose::Lock);
+    let predictable = netsplit_protocols::ALL.iter().filter(|entry| entry.purpose != Purpose::Lock);
     let mut scenarios: Vec<Scenario> = predictable.map(with_defaults).collect();
     scenarios.extend([
         world("primary-backup", &[("acks", "2")]),

@@ -406,7 +406,7 @@ fn cancel_repairs(workspace: &mut Workspace, side: Side) {
             )
     });
     if scenario != *workspace.runs[side].session.scenario()
-        && workspace.runs[side].session.edit(scenario).is_ok()
+        && workspace.runs[side].session.edit().replace(scenario).is_ok()
     {
         workspace.invalidate(side);
     }

@@ -10,13 +10,13 @@ use crate::run::changes::is_change;
 impl Meters {
     /// The meter stays open until the run changes.
     pub fn open(&mut self, run: &Run, kind: Kind) {
-        self.opened = Some((kind, run.session.edit_revision()));
+        self.opened = Some((kind, run.session.changes().revision()));
     }
 
     /// The meter that the headline is about. `tone` is the headline's. `None` while all are open.
     pub fn large(&self, run: &Run, view: &MetersView, tone: Tone, is_dragging: bool) -> Option<Kind> {
         let latency = &view.meters[0];
-        let opened = self.opened.filter(|(_, revision)| *revision == run.session.edit_revision());
+        let opened = self.opened.filter(|(_, revision)| *revision == run.session.changes().revision());
         let mut past = run.session.scenario().script.iter().take_while(|step| step.at <= run.session.now());
         let (has_changed, has_incident) =
             (past.any(|step| is_change(&step.action)), run.incident().start().is_some());

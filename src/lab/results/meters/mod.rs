@@ -320,7 +320,8 @@ fn source(run: &mut Run, side: Side, axis: Window, conflicts: &[Key]) -> Source 
     // The strips start with the state that the requests before them left.
     let lead = Span(axis.to.since(axis.from).0 / 2);
     let from = Time(axis.from.0.saturating_sub(lead.0)).min(windows.trailing.from).min(windows.recent.from);
-    let requests = run.session.requests(Window { from, to: run.session.now() });
+    let now = run.session.now();
+    let requests = run.session.requests(Window { from, to: now });
     let losses = run.lost_writes();
     let lost = losses.discarded.iter().map(|lost| Subject::LostWrite(lost.op));
     let overwritten = losses.overwritten.iter().map(|one| Subject::OverwrittenWrite(one.op));

@@ -1,7 +1,6 @@
 //! Says that a node is joining or leaving, and why that has to wait, or that the latest change was refused.
 
 use netsplit_protocols::profile::Coordinator;
-use netsplit_protocols::wording::aborts_slow_join;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Status::Up;
@@ -54,9 +53,9 @@ pub(super) fn sentence(run: &Run) -> Option<String> {
     })
 }
 
-/// The reason doesn't name its node, so it only counts while there is a single newcomer.
+/// The leader doesn't say which node was too slow, so this only counts while there is a single newcomer.
 fn was_too_slow(run: &Run, node: NodeId) -> bool {
     let cluster = run.session.cluster();
     cluster.member_changes().filter(|change| change.is_join).count() == 1
-        && cluster.reasons_during_change(node).any(aborts_slow_join)
+        && cluster.has_aborted_slow_join(node)
 }

@@ -79,7 +79,7 @@ fn severity(tone: Tone) -> u8 {
 impl Hold {
     /// Returns the headline to show. A worse one, a gesture and a pause take effect immediately.
     pub fn follow(&mut self, latest: Headline, run: &Run, clock: &Clock) -> Headline {
-        let (revision, now) = (run.session.edit_revision(), run.session.now());
+        let (revision, now) = (run.session.changes().revision(), run.session.now());
         let is_playing_on = clock.playing && revision == self.moment.0 && now >= self.moment.1;
         let is_milder = severity(latest.status.tone) < severity(self.shown.status.tone);
         if !(is_playing_on && is_milder && clock.clock_ms < self.since_ms + SHORTEST_MS) {

@@ -44,7 +44,7 @@ fn question(run: &mut Run, subject: Subject) -> Question {
         Subject::Violation(checker) => witness(run, checker).and_then(|witness| witness.at),
         _ => moment_of(run, subject),
     };
-    (subject, known.unwrap_or(run.session.now()), run.session.edit_revision())
+    (subject, known.unwrap_or(run.session.now()), run.session.changes().revision())
 }
 
 /// Explains a badge in one sentence.

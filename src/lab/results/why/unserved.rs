@@ -25,7 +25,7 @@ pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Op
     let (title, outcome) = match request.outcome {
         Outcome::Pending => (texts::is_waiting(client, kind, took), String::new()),
         Outcome::Refused(why) => (texts::was_refused(client, kind), texts::refusal(why)),
-        Outcome::Unknown(why) if !describe::wording::is_timeout(why) => {
+        Outcome::Unknown(why) if !why.is_timeout() => {
             (texts::has_no_result(client, kind), texts::refusal(why))
         }
         Outcome::Unknown(_) if request.call.kind() == CallKind::Read => {

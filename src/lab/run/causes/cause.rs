@@ -4,6 +4,7 @@
 use netsplit_scenario::metrics::lost_writes::LostWrite;
 use netsplit_sim::frame::Leaderless;
 use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId};
+use netsplit_sim::reasons::Reason;
 
 use super::faults::Fault;
 use super::losses::Failover;
@@ -87,7 +88,7 @@ pub enum Mishap {
     /// A step of the script dropped one of its messages.
     Dropped,
     /// With the words of the error.
-    Error(&'static str),
+    Error(Reason),
     /// Its trace ends there.
     Stalled,
 }

@@ -85,7 +85,7 @@ impl Run {
                     Mishap::Slow => texts::is_slow(name),
                     Mishap::RandomLoss => texts::NETWORK_DROPS_MESSAGES.to_owned(),
                     Mishap::Dropped => texts::MESSAGE_WAS_DROPPED.to_owned(),
-                    Mishap::Error(why) if place.node().is_none() => (*why).to_owned(),
+                    Mishap::Error(why) if place.node().is_none() => why.to_string(),
                     Mishap::Error(why) => texts::responds_with_error(name, why),
                     Mishap::Stalled => texts::requests_stall_at(name),
                 }

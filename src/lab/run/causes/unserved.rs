@@ -13,7 +13,6 @@ use netsplit_sim::trace::DropCause;
 use super::cause::{Cause, Mishap, Shortfall, merged};
 use super::faults::{Fault, Faults};
 use super::{Wait, texts};
-use crate::describe::wording;
 use crate::run::Run;
 
 /// How much a trace says about the cause, from the most to the least.
@@ -294,7 +293,7 @@ impl Run {
         let (how, what) = match trace.operation.outcome {
             Outcome::Refused(why) if place.node().is_none() => (Mishap::Error(why), ""),
             _ if place.node().is_none() => return None,
-            Outcome::Refused(why) | Outcome::Unknown(why) if !wording::is_timeout(why) => {
+            Outcome::Refused(why) | Outcome::Unknown(why) if !why.is_timeout() => {
                 (Mishap::Error(why), texts::RESPONDS_WITH_ERROR)
             }
             _ => (Mishap::Stalled, texts::HOLDS_IT),

@@ -193,7 +193,10 @@ mod tests {
         assert_eq!(last_seen(&history, ClientId(0), Key(0)), Seen::Wrote(Value(1)));
         assert_eq!(last_seen(&history, ClientId(0), Key(1)), Seen::Nothing);
         // The write may have taken effect.
-        history.operations.push(Operation { outcome: Outcome::Unknown("no answer"), ..write(1, 1, 2) });
+        history.operations.push(Operation {
+            outcome: Outcome::Unknown(netsplit_sim::reasons::Reason::ClientTimeout),
+            ..write(1, 1, 2)
+        });
         assert_eq!(last_seen(&history, ClientId(0), Key(1)), Seen::Unanswered);
     }
 }

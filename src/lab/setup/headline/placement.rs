@@ -154,7 +154,7 @@ pub(super) fn move_to(workspace: &mut Workspace, side: Side, cities: &[&str]) {
     if let Ok(built) =
         netsplit_scenario::build(&Scenario { partitioning: None, script: Vec::new(), ..old.clone() })
     {
-        fit_updates(&mut new, &(built.entry.calls)(&built.parameters));
+        fit_updates(&mut new, &(built.entry.calls)(&built.configuration));
     }
     new.clamp_counts();
     keep_mode(&workspace.runs[side], &mut new);

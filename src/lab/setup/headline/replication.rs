@@ -1,7 +1,7 @@
 //! The sentence's third phrase: how keys are replicated. The choices themselves are in [`netsplit_experiments::replication_modes`].
 
 use netsplit_experiments::replication_modes::{self, ReplicationMode};
-use netsplit_protocols::profile::{DATA_TYPES, Offered};
+use netsplit_protocols::profile::Offered;
 use netsplit_protocols::scripted;
 use netsplit_scenario::Scenario;
 
@@ -111,9 +111,8 @@ pub(super) fn choices(run: &Run) -> Vec<Choice> {
             ..entry(mode, mode.id == chosen)
         });
         let is_last = modes.get(place + 1).is_none_or(|next| next.protocol != mode.protocol);
-        let is_data_type = |other: &&ReplicationMode| {
-            is_last && other.protocol == mode.protocol && DATA_TYPES.contains(&other.id)
-        };
+        let is_data_type =
+            |other: &&ReplicationMode| is_last && other.protocol == mode.protocol && other.is_data_type;
         let data_types = replication_modes::MODES.iter().filter(is_data_type);
         choices
             .extend(data_types.map(|mode| Choice { is_under_more: true, ..entry(mode, mode.id == chosen) }));

@@ -22,7 +22,7 @@ fn a_drag_in_a_paused_run_is_one_move_and_one_undo() {
     lab.undo();
     frames(&mut lab, 100);
     assert_eq!(lab.run(Side::A).place_of(n(3)), before);
-    assert!(!lab.run(Side::A).session.can_undo());
+    assert!(!lab.run(Side::A).session.changes().can_undo());
 }
 
 #[test]

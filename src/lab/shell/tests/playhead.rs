@@ -32,7 +32,7 @@ fn whatever_is_done_undoing_everything_gives_the_first_run_again() {
                 6 => lab.apply(|lab| branches::fork(&mut lab.workspace, Side::A)),
                 _ => {
                     let at = lab.run(Side::A).session.now();
-                    lab.run_mut(Side::A).session.bookmark(at, "look").expect("there is room");
+                    lab.run_mut(Side::A).session.edit().bookmark(at, "look").expect("there is room");
                     continue;
                 }
             }
@@ -40,7 +40,7 @@ fn whatever_is_done_undoing_everything_gives_the_first_run_again() {
             play(&mut lab, 200);
         }
         let now = lab.run(Side::A).session.now();
-        while lab.run(Side::A).session.can_undo() {
+        while lab.run(Side::A).session.changes().can_undo() {
             lab.undo();
             settle(&mut lab);
         }

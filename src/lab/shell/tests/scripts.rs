@@ -136,7 +136,7 @@ fn a_reload_can_undo_the_switch_to_a_built_in_protocol() {
         ..Preferences::default()
     };
     let early = before_download(|| Lab::new(BASE, &address, &preferences));
-    assert!(!early.run(Side::A).session.can_undo(), "without the engine, only the address opens");
+    assert!(!early.run(Side::A).session.changes().can_undo(), "without the engine, only the address opens");
     let mut lab = Lab::new(BASE, &address, &preferences);
     lab.undo();
     settle(&mut lab);

@@ -48,7 +48,7 @@ fn shown(lab: &Lab) -> String {
 }
 
 fn measured(lab: &Lab) -> Sharding {
-    lab.run(Side::A).session.sharding_in(&lab.run(Side::A).frame).expect("the data is split")
+    lab.run(Side::A).session.sharding().expect("the data is split")
 }
 
 const FIGURE: &str = "Shard and replicate: A, B and C";

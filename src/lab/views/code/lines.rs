@@ -42,7 +42,7 @@ pub enum Lookup {
 
 impl Scope {
     fn covers(self, run: &Run, at: Time) -> bool {
-        self.revision == run.session.edit_revision() && (at <= self.until || self.is_cut_off)
+        self.revision == run.session.changes().revision() && (at <= self.until || self.is_cut_off)
     }
 }
 
@@ -76,7 +76,7 @@ impl Lines {
         let Ok(link) = link else { return };
         let (request, until) = (session.hash(), session.now() + AHEAD);
         let is_cut_off = session.cluster().totals().events >= LINE_EVENTS;
-        self.requested = Some(Scope { request, revision: session.edit_revision(), until, is_cut_off });
+        self.requested = Some(Scope { request, revision: session.changes().revision(), until, is_cut_off });
         out.push(Effect::Work(JobQueue::Lines, Task::FindLines { request, link, until_ns: until.0 }));
     }
 

@@ -156,7 +156,7 @@ impl Overview {
     /// Adds the timers and votes, if the protocol has elections.
     #[must_use]
     pub fn with_elections(mut self, run: &Run) -> Self {
-        for row in self.rows.iter_mut().filter(|_| run.session.recovery().election_timer.is_some()) {
+        for row in self.rows.iter_mut().filter(|_| run.session.profile().recovery.election_timer.is_some()) {
             let Some(ballot) = run.frame.nodes[row.id.index()].replica.ballot else { continue };
             let timer = ballot.timer.filter(|_| !row.is_down).and_then(|(timer, longest)| {
                 let due = run.session.cluster().timer_due_at(timer)?;

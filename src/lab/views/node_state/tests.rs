@@ -69,7 +69,7 @@ fn every_protocol_shows_a_log_or_values_for_all_its_nodes() {
     for entry in netsplit_protocols::ALL {
         let id = (entry.about)().id;
         let mut run = run_of(Scenario::default().with_protocol(id).0, 2_000);
-        run.session.act(Action::Crash(NodeId(1))).expect("valid");
+        run.session.edit().act(Action::Crash(NodeId(1))).expect("valid");
         play(&mut run, 2_001);
         let overview = opened(&mut run);
         assert_eq!(overview.rows.len(), run.frame.nodes.len(), "{id}");
@@ -92,9 +92,9 @@ fn an_isolated_leader_keeps_uncommitted_entries_that_the_new_leader_will_overwri
     let client = run.session.find("Ada").and_then(Endpoint::client).expect("a client");
     let call = Call::Write { key: Key(0), value: Value::FRESH };
     for other in (0..3).map(NodeId).filter(|node| *node != old) {
-        run.session.act(Action::Cut(old.into(), other.into())).expect("valid");
+        run.session.edit().act(Action::Cut(old.into(), other.into())).expect("valid");
     }
-    run.session.act(Action::Operate(client, call)).expect("valid");
+    run.session.edit().act(Action::Operate(client, call)).expect("valid");
     play(&mut run, 2_000);
     let (overview, new) = (opened(&mut run), run.leader().expect("another was elected"));
     let second = |node: NodeId| match &overview.rows[node.index()].log.as_ref().expect("a log").slots[1] {

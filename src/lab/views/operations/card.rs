@@ -70,7 +70,7 @@ fn describe_timing(run: &Run, operation: &Operation) -> String {
 fn result(run: &Run, operation: &Operation) -> Option<String> {
     Some(match operation.outcome {
         Outcome::Pending | Outcome::Read(Some(_)) => return None,
-        Outcome::Unknown(why) => texts::unknown(capitalised(why)),
+        Outcome::Unknown(why) => texts::unknown(capitalised(why.text())),
         Outcome::Refused(why) => texts::was_refused(why),
         Outcome::Written | Outcome::Swapped => texts::WAS_ACKNOWLEDGED.to_owned(),
         Outcome::NotSwapped => texts::NOT_SWAPPED.to_owned(),

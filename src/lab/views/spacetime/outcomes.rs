@@ -26,7 +26,7 @@ pub(super) fn strip(
     let is_short = !run.is_scripted() && trace.partition_point(|event| event.at <= until) <= MOST_EVENTS;
     let Some(Ok(mut session)) = is_short.then(|| Session::new(scenario.clone())) else { return Vec::new() };
     sample(grip.range, &mut |at| {
-        if session.edit_grouped(0, grip.moved(scenario, at)).is_err() {
+        if session.edit().in_group(0).replace(grip.moved(scenario, at)).is_err() {
             return Outcome::default();
         }
         // An edit can set off far more messages than the run had.

@@ -92,7 +92,7 @@ fn gesture(lab: &mut Lab, random: &mut Random) {
         1 => _ = lab.act(Action::HealAll),
         2 => _ = lab.act(Action::Crash(node)),
         3 => (0..3).for_each(|node| _ = lab.act(Action::Restart(NodeId(node)))),
-        4 if lab.run(Side::A).session.can_undo() => lab.undo(),
+        4 if lab.run(Side::A).session.changes().can_undo() => lab.undo(),
         5 => lab.scrub(Time(now.0.saturating_sub(random.below(300_000_000)))),
         choice => click(lab, ClientId(number), choice % 2 == 0),
     }

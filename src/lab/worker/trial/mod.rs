@@ -75,7 +75,7 @@ impl Trials {
 
 /// Lets all nodes talk to each other again.
 fn repair(run: &mut Run) {
-    run.session.fork();
+    run.session.edit().fork();
     let mut links = Impairments::new(run.session.scenario());
     run.session.scenario().script.iter().for_each(|step| links.apply(&step.action));
     let nodes = run.frame.nodes.iter().filter(|node| run.is_present(node.id.into()));
@@ -86,6 +86,6 @@ fn repair(run: &mut Run) {
     });
     for action in of_nodes.chain(links.repairs()).chain([Action::HealAll]).collect::<Vec<_>>() {
         // A repair that is refused leaves its fault, and the trial then finds only the losses that don't need it.
-        let _ = run.session.act(action);
+        let _ = run.session.edit().act(action);
     }
 }

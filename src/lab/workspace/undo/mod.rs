@@ -89,8 +89,8 @@ impl Workspace {
 
     /// Call it after a side's session has been replaced.
     pub(super) fn restart_count(&mut self) {
-        let b = self.runs.both().map_or(0, |[_, b]| b.session.change_count());
-        self.history.counted = [self.runs[Side::A].session.change_count(), b];
+        let b = self.runs.both().map_or(0, |[_, b]| b.session.changes().made());
+        self.history.counted = [self.runs[Side::A].session.changes().made(), b];
     }
 
     /// The number of the action that would be undone or redone.
@@ -104,7 +104,11 @@ impl Workspace {
         let Some(step) = self.history.runs.0[direction as usize].last() else {
             // A session may have changes that the history doesn't list, for example after a reload.
             let session = &self.runs[Side::A].session;
-            let has_more = if direction == Direction::Undo { session.can_undo() } else { session.can_redo() };
+            let has_more = if direction == Direction::Undo {
+                session.changes().can_undo()
+            } else {
+                session.changes().can_redo()
+            };
             return (has_more && !self.runs.is_comparing()).then_some(0);
         };
         // A presentation and an embed choose their own runs.
@@ -178,8 +182,10 @@ impl Workspace {
 
     /// Returns how many changes it applied. That may be fewer than `counts`, because a session forgets old changes if they are large.
     fn step_sessions(&mut self, direction: Direction, counts: [u64; 2]) -> [u64; 2] {
-        let step: fn(&mut Session) -> bool =
-            if direction == Direction::Undo { Session::undo } else { Session::redo };
+        let step = |session: &mut Session| match direction {
+            Direction::Undo => session.edit().undo(),
+            Direction::Redo => session.edit().redo(),
+        };
         let mut found = [0, 0];
         for &side in self.runs.sides() {
             while found[side as usize] < counts[side as usize] && step(&mut self.runs[side].session) {

@@ -40,7 +40,7 @@ impl Workspace {
     pub(crate) fn has_work(&self) -> bool {
         let session = &self.runs[Side::A].session;
         let has_script = self.example.is_none() && !session.scenario().script.is_empty();
-        session.can_undo() || has_script || self.runs.is_comparing() || !self.branches.is_empty()
+        session.changes().can_undo() || has_script || self.runs.is_comparing() || !self.branches.is_empty()
     }
 
     fn snapshot(&self) -> Rc<Snapshot> {

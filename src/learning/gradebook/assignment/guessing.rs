@@ -1,7 +1,7 @@
 //! Estimates whether an assignment can be solved by guessing. A guess makes a few random changes of the kinds that the
 //! assignment permits. If no guess solves it, a hill-climbing search continues from the best cluster so far.
 
-use netsplit_protocols::partitioning::{self, layout};
+use netsplit_protocols::partitioning;
 use netsplit_protocols::{Entry, profile};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates;
@@ -9,6 +9,8 @@ use netsplit_scenario::model::cities::CITIES;
 use netsplit_scenario::model::settings::{self, Inner, Number, Setting, Visitor};
 use netsplit_scenario::model::{Overrides, Partitioning};
 use netsplit_sim::ids::{NodeId, SiteId};
+use netsplit_sim::layout::ShardSettings;
+use netsplit_sim::protocol::Settings as _;
 use netsplit_sim::protocol::{Parameter, Range};
 use netsplit_sim::random::{Purpose, Random, stream};
 
@@ -53,7 +55,7 @@ fn change(kind: Permission, own: &mut Scenario, random: &mut Random) -> Option<(
     match kind {
         Permission::Replication => {
             // Goals are about a store, so broadcast and single-decree consensus aren't worth a guess.
-            let is_store = |entry: &&Entry| entry.purpose() == profile::Purpose::Store;
+            let is_store = |entry: &&Entry| entry.purpose == profile::Purpose::Store;
             let stores: Vec<&Entry> = netsplit_protocols::ALL.iter().filter(is_store).collect();
             *own = own.with_protocol((pick(&stores, random)?.about)().id).0;
             if !own.sites.is_empty() {
@@ -98,7 +100,7 @@ fn value_of(parameter: &Parameter, nodes: u16, random: &mut Random) -> u64 {
 }
 
 fn change_sharding(own: &mut Scenario, random: &mut Random) -> Option<()> {
-    let (nodes, mut all) = (own.nodes.len() as u16, layout::parameters());
+    let (nodes, mut all) = (own.nodes.len() as u16, ShardSettings::parameters());
     match &mut own.partitioning {
         Some(chosen) if random.chance(0.5) => {
             all.extend((partitioning::find(&chosen.scheme)?.about)().parameters);

@@ -108,7 +108,7 @@ impl Outage {
     /// within `reach_km` of that place.
     pub(super) fn steps_for(&self, design: &Scenario, reach_km: u16) -> Vec<Step> {
         let mut recorded = self.0.clone();
-        if netsplit_protocols::find(&design.protocol.name).is_some_and(|entry| !entry.has_leader()) {
+        if netsplit_protocols::find(&design.protocol.name).is_some_and(|entry| !entry.has_leader) {
             for step in &mut recorded.script {
                 step.action = step.action.with_roles(&|_| Some(NodeId(0)));
             }

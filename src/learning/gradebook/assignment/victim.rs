@@ -28,7 +28,8 @@ pub struct Victim {
 
 /// `measure` is from the goal's condition. `None` if no single request is to blame, as with a budget.
 pub(super) fn find(measure: &str, session: &mut Session) -> Option<Victim> {
-    let all = session.requests(Window { from: Time::ZERO, to: session.now() });
+    let now = session.now();
+    let all = session.requests(Window { from: Time::ZERO, to: now });
     let is_measured = |one: &&Request| {
         one.called >= MEASURED[0] && !measure.starts_with(if one.is_write { "read." } else { "write." })
     };

@@ -21,7 +21,7 @@ pub(super) fn read(fields: &mut Fields<'_>, sessions: &mut [Session], begins: Ti
         fields.reader().add(line, &fields.path("from_ms"), texts::FROM_TOO_LATE.to_owned());
     }
     let given = filled(&template, sessions).and_then(|given| {
-        sessions[0].bookmark(from, &given).map_err(|problem| problem.message)?;
+        sessions[0].edit().bookmark(from, &given).map_err(|problem| problem.message)?;
         Ok(given)
     });
     let caption = given.map_err(|message| fields.reader().add(line, &fields.path("given"), message));

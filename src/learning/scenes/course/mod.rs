@@ -153,7 +153,7 @@ fn question(fields: &mut Fields<'_>, places: &Places) -> Option<Question> {
             fields.reader().add(stop.line, &fields.path("at_ms"), texts::STOP_TOO_EARLY.to_owned());
         }
         stop.check(fields, &mut sessions, Time::ZERO);
-        sessions[0].bookmark(stop.at, &stop.caption).ok()?;
+        sessions[0].edit().bookmark(stop.at, &stop.caption).ok()?;
         Some(stop.caption)
     });
     let link = |mut session: Session| {

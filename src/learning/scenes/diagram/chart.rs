@@ -106,7 +106,7 @@ fn trials(
     for _ in 0..count {
         session.advance(session.now() + REST, u64::MAX);
         for step in script.iter().filter(|step| matches!(step.action, StepAction::Do(Action::Operate(..)))) {
-            session.do_step(step.action.clone()).map_err(|problem| vec![problem])?;
+            session.edit().do_step(step.action.clone()).map_err(|problem| vec![problem])?;
             let is_open = |session: &Session| {
                 session.cluster().history().operations.last().is_some_and(|last| last.returned.is_none())
             };

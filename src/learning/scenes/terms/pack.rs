@@ -101,7 +101,7 @@ impl Places {
             Moment::read(fields, |fields, name| Some(fields.require_text(name, texts::WHAT_TO_SEE)))?;
         let mut session = Session::new(run?).ok()?;
         moment.check(fields, std::slice::from_mut(&mut session), Time::ZERO);
-        match session.bookmark(moment.at, &moment.caption).and_then(|()| session.link()) {
+        match session.edit().bookmark(moment.at, &moment.caption).and_then(|()| session.link()) {
             Ok(link) => Some(See { address: format!("{RUN}{link}"), say: moment.caption }),
             Err(problem) => {
                 fields.reader().add(moment.line, &fields.path("say"), problem.message);

@@ -9,7 +9,7 @@ use netsplit_scripting::journal::{self, Journal, Turn};
 use netsplit_sim::history::{CallKind, History, Outcome};
 use netsplit_sim::ids::{MessageId, OpId};
 use netsplit_sim::observe::caption::Topic;
-use netsplit_sim::reasons;
+use netsplit_sim::reasons::Reason;
 
 #[derive(Default)]
 pub(super) struct Relevance {
@@ -68,7 +68,7 @@ impl Relevance {
             }
             if finding.is_some() {
                 let outcome = history.operations[operation.id.index()].outcome;
-                if is_unserved && outcome == Outcome::Unknown(reasons::CLIENT_TIMEOUT) {
+                if is_unserved && outcome == Outcome::Unknown(Reason::ClientTimeout) {
                     let is_request = |turn: &&Turn| matches!(turn.cause, journal::Cause::Request { op, .. } if op == operation.id);
                     // A client also times out if the node did respond, for example with a redirect to a node that is down.
                     let is_silent = |turn: &&Turn| {

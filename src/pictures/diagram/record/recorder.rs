@@ -11,7 +11,7 @@ use netsplit_sim::ids::{NodeId, Value};
 use netsplit_sim::observe::caption::Caption;
 use netsplit_sim::observe::stamp::Stamp;
 use netsplit_sim::protocol::TimerId;
-use netsplit_sim::reasons;
+use netsplit_sim::reasons::Reason;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
@@ -361,7 +361,7 @@ fn result(history: &History, operation: &history::Operation, at: Time) -> Operat
         Outcome::Written | Outcome::Swapped => (texts::OK.to_owned(), operation.call.writes()),
         Outcome::NotSwapped => (texts::FAILED.to_owned(), None),
         Outcome::Refused(_) => (texts::REFUSED.to_owned(), None),
-        Outcome::Unknown(reasons::CLIENT_TIMEOUT) => (texts::TIMED_OUT.to_owned(), None),
+        Outcome::Unknown(Reason::ClientTimeout) => (texts::TIMED_OUT.to_owned(), None),
         Outcome::Unknown(_) | Outcome::Pending => (texts::UNKNOWN.to_owned(), None),
     };
     OperationResult { at, text, value, is_failure: !operation.outcome.is_success() }

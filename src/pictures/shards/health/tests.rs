@@ -64,7 +64,7 @@ fn play_to(session: &mut Session, at_ms: u64) {
 }
 
 fn act(session: &mut Session, action: Action) {
-    session.act(action).expect("the action is valid");
+    session.edit().act(action).expect("the action is valid");
 }
 
 fn look<T>(session: &Session, read: impl FnOnce(&Shards<'_>, &Health) -> T) -> T {
@@ -153,7 +153,7 @@ fn under_random_faults_each_shard_is_in_the_state_that_its_requests_experience()
             if at_ms % gap_ms == 1_500 {
                 actions.push(random_action(&mut random));
                 // A split point may exist already.
-                let _ = session.act(actions[actions.len() - 1].clone());
+                let _ = session.edit().act(actions[actions.len() - 1].clone());
             }
             timeline.follow(&session);
             shown.push((0..12).map(|key| timeline.state(Key(key), session.now())).collect());
@@ -438,7 +438,7 @@ fn an_instant_has_the_same_past_however_it_is_reached() {
     let mut direct = Session::new(session.scenario().clone()).expect("it is valid");
     play_to(&mut direct, 3_100);
     assert_eq!(Some(past(&timeline(&direct), 3_100)), at_first);
-    session.undo();
+    session.edit().undo();
     session.resume(u64::MAX);
     followed.follow(&session);
     assert_eq!(followed.state(Key(4), ms(3_100)).condition, Condition::AtRisk);

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use netsplit_scenario::Session;
 use netsplit_scenario::metrics::meters::DEADLINE;
 use netsplit_sim::ids::Key;
+use netsplit_sim::layout::Routing;
 use netsplit_sim::observe::service::{RecordedSurvey, Survey};
 use netsplit_sim::sharding::Shard;
 use netsplit_sim::time::{Span, Time};
@@ -61,14 +62,15 @@ struct Track {
 impl Timeline {
     /// Reads what is new, or the whole run if it has gone back or has a different past.
     pub fn follow(&mut self, session: &Session) {
-        let (surveys, edit_revision) = (&session.cluster().activity().surveys, session.edit_revision());
+        let (surveys, edit_revision) = (&session.cluster().activity().surveys, session.changes().revision());
         let is_known = |last: &RecordedSurvey| surveys.get(self.seen - 1).is_some_and(|own| own.is(last));
         let has_gone_back = self.last_evidence.is_some_and(|at| at >= session.now());
         if !self.last.as_ref().is_none_or(is_known) || has_gone_back || edit_revision != self.edit_revision {
             *self = Self { edit_revision, ..Self::default() };
         }
         if self.seen < surveys.len() {
-            let is_direct = session.layout().is_some_and(|layout| layout.redirects());
+            let is_direct =
+                session.layout().is_some_and(|layout| layout.settings.routing == Routing::Redirect);
             for survey in &surveys[self.seen..] {
                 self.read_requests(session, survey.at);
                 self.read(survey, session, is_direct);

@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use netsplit_protocols::partitioning::{self, Layout};
+use netsplit_protocols::partitioning::{self, Partitioned};
 use netsplit_scenario::Session;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::layout::Layout;
 use netsplit_sim::sharding::ShardMap;
 use netsplit_sim::time::Time;
 

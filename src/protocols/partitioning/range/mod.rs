@@ -27,8 +27,7 @@ use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::sharding::Picture;
 
 use super::blocks::{self, KeyRange};
-use super::layout::{Layout, Wanted};
-use super::{About, Partitioner, placement};
+use super::{About, Layout, Partitioner, Wanted, placement};
 
 mod rules;
 

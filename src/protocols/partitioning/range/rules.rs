@@ -17,8 +17,8 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Key;
 
 use super::manual_owners;
+use crate::partitioning::Layout;
 use crate::partitioning::blocks::{self, KeyRange};
-use crate::partitioning::layout::Layout;
 
 /// With fewer operations than this, nothing counts as hot.
 const MIN_OPERATIONS: u128 = 100;
@@ -40,6 +40,11 @@ impl HotThreshold {
     }
 }
 
+/// A threshold of 0 turns its rule off.
+fn if_on(threshold: u64) -> Option<u64> {
+    (threshold > 0).then_some(threshold)
+}
+
 /// The next split or merge that the rules ask for. `load_by_key` counts each key's operations over the same
 /// period. Keys beyond its end have no load.
 pub fn automatic(layout: &Layout, load_by_key: &[u64]) -> Option<Reshape> {
@@ -54,7 +59,7 @@ pub fn automatic(layout: &Layout, load_by_key: &[u64]) -> Option<Reshape> {
             .sum()
     };
     let loads: Vec<u128> = ranges.iter().map(load).collect();
-    let threshold = layout.hot_above().map(|above| HotThreshold {
+    let threshold = if_on(layout.settings.hot).map(|above| HotThreshold {
         total: loads.iter().sum(),
         above: u128::from(above),
         ranges: ranges.len() as u128,
@@ -69,7 +74,7 @@ pub fn automatic(layout: &Layout, load_by_key: &[u64]) -> Option<Reshape> {
 
 /// The middle key of the largest range, if that range is too large.
 fn split_large(layout: &Layout, ranges: &[KeyRange]) -> Option<Key> {
-    let most = layout.split_above()?;
+    let most = if_on(layout.settings.split)?;
     // A tie goes to the first range.
     let largest = ranges.iter().rev().max_by_key(|range| range.keys())?;
     let too_large = largest.keys() >= 2 && u64::from(largest.keys()) > most;
@@ -112,7 +117,7 @@ fn merge(
     ranges: &[KeyRange],
     loads: &[u128],
 ) -> Option<Key> {
-    let most = layout.merge_below()?.min(layout.split_above().unwrap_or(u64::MAX));
+    let most = if_on(layout.settings.merge)?.min(if_on(layout.settings.split).unwrap_or(u64::MAX));
     let fits = |place: usize| {
         let (one, other) = (&ranges[place], &ranges[place + 1]);
         let load = loads[place] + loads[place + 1];

@@ -1,10 +1,11 @@
 //! Converts an action that the user performs into a script step.
 
-use netsplit_protocols::partitioning::Layout;
+use netsplit_protocols::partitioning::Partitioned;
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::gathered;
 use netsplit_sim::faults::edit::{Messages, Timers};
-use netsplit_sim::protocol::{About, Parameter};
+use netsplit_sim::layout::Layout;
+use netsplit_sim::protocol::{About, Configuration, Parameter};
 
 use super::ScriptState;
 use crate::build::sharding;
@@ -38,9 +39,8 @@ impl ScriptState {
             Action::SetNetwork(quality) => {
                 StepAction::SetNetwork { quality: Overrides::difference(&self.network, quality) }
             }
-            Action::Configure(only, words) => {
-                let (partitioning, values) = self.sharding_change(words);
-                let values = &values;
+            Action::Configure(only, Configuration { values, layout, .. }) => {
+                let partitioning = self.sharding_change(layout.as_deref());
                 if values.len() != about.parameters.len() {
                     let expected = texts::parameters(about.parameters.len());
                     return Err(Problem::general(texts::expected(expected, values.len())));
@@ -57,21 +57,16 @@ impl ScriptState {
             _ => StepAction::Do(action.clone()),
         })
     }
-}
 
-impl ScriptState {
-    /// The changed parameters of the sharding, and the protocol's values. A gesture may name only the latter.
-    fn sharding_change(&self, words: &[u64]) -> (Parameters, Vec<u64>) {
-        let whole = self.layout.as_ref().and_then(|layout| Some((layout, Layout::from_words(words)?)));
-        let Some((layout, (told, length))) = whole else {
-            return (Parameters::new(), self.protocol_parameters(words));
-        };
+    /// The changed parameters of the sharding. A gesture that has no layout changes none.
+    fn sharding_change(&self, told: Option<&Layout>) -> Parameters {
+        let Some((layout, told)) = self.layout.as_ref().zip(told) else { return Parameters::new() };
         let known: Vec<Parameter> = sharding::parameters(layout.partitioner());
-        let (before, after) = (sharding::values(layout), sharding::values(&told));
+        let (before, after) = (sharding::values(layout), sharding::values(told));
         let changed =
             known.iter().zip(before.iter().zip(&after)).filter(|(_, (before, after))| before != after);
         let parameters =
             changed.map(|(p, (_, value))| (p.id.to_owned(), ParameterValue::from_value(&p.range, *value)));
-        (gathered(parameters), words[length..].to_vec())
+        gathered(parameters)
     }
 }

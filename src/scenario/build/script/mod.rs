@@ -12,13 +12,13 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use netsplit_protocols::Entry;
-use netsplit_protocols::partitioning::Layout;
-use netsplit_protocols::parts::regions;
 use netsplit_protocols::sharded::with_layer;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::collections::sorting::gathered;
 use netsplit_sim::ids::{Endpoint, Key, NodeId};
-use netsplit_sim::protocol::{About, Parameter};
+use netsplit_sim::layout::Layout;
+use netsplit_sim::protocol::{About, Configuration, Parameter};
+use netsplit_sim::regions::Regions;
 use netsplit_sim::setup::{LinkQuality, Setup};
 use netsplit_sim::time::Time;
 
@@ -41,8 +41,7 @@ pub struct ScriptState {
     links: BTreeMap<(Endpoint, Endpoint), LinkQuality>,
     /// The protocol's parameters, by node.
     parameters: Vec<Vec<u64>>,
-    /// The encoded regions of the nodes, which follow those parameters.
-    regions: Vec<u64>,
+    regions: Regions,
     /// The sharding with its current parameters. Membership and split points are the initial ones; only the cluster
     /// tracks later changes.
     layout: Option<Layout>,
@@ -67,24 +66,23 @@ impl ScriptState {
     ) -> Self {
         let links = gathered(setup.links.iter().map(|link| (ordered(link.a, link.b), link.quality)));
         let parameters = vec![parameters.to_vec(); scenario.nodes.len()];
-        let regions = sharding::encoded_regions(scenario);
         Self {
             network: scenario.network,
             links,
             parameters,
-            regions,
+            regions: sharding::regions(scenario),
             layout: layout.cloned(),
-            has_leader: entry.has_leader(),
+            has_leader: entry.has_leader,
             has_controller: scenario.has_controller_with(entry),
             membership: MembershipRules::of(scenario, entry),
             departed: Vec::new(),
             quiet_key: scenario.quiet_key(),
-            controller_choices: entry.controller_choices(),
+            controller_choices: entry.controller_choices,
         }
     }
 
     pub(crate) fn of(scenario: &Scenario, built: &Built) -> Self {
-        Self::new(scenario, &built.setup, built.layout.as_ref(), &built.parameters, built.entry)
+        Self::new(scenario, &built.setup, built.layout(), &built.configuration.values, built.entry)
     }
 
     pub(crate) fn apply<'a>(&mut self, actions: impl IntoIterator<Item = &'a Action>) {
@@ -98,14 +96,13 @@ impl ScriptState {
                     self.network = *quality;
                     self.links.clear();
                 }
-                Action::Configure(only, words) => {
-                    let (layout, values) = self.split_parameters(words);
-                    self.layout = layout;
+                Action::Configure(only, Configuration { values, layout, .. }) => {
+                    self.layout = layout.as_deref().cloned();
                     match only {
-                        None => self.parameters.fill(values),
+                        None => self.parameters.fill(values.clone()),
                         Some(node) => {
                             if let Some(parameters) = self.parameters.get_mut(node.index()) {
-                                *parameters = values;
+                                parameters.clone_from(values);
                             }
                         }
                     }
@@ -113,23 +110,6 @@ impl ScriptState {
                 _ => {}
             }
         }
-    }
-
-    /// Splits a cluster's encoded parameters into the sharding and the protocol's parameters.
-    pub(crate) fn split_parameters(&self, words: &[u64]) -> (Option<Layout>, Vec<u64>) {
-        match self.layout.as_ref().and_then(|_| Layout::from_words(words)) {
-            Some((layout, length)) => (Some(layout), words[length..].to_vec()),
-            None => (self.layout.clone(), self.protocol_parameters(words)),
-        }
-    }
-
-    /// The protocol's own parameters, without the regions that follow them.
-    fn protocol_parameters(&self, words: &[u64]) -> Vec<u64> {
-        words
-            .strip_suffix(&*self.regions)
-            .filter(|own| own.len() >= self.parameters(NodeId(0)).len())
-            .unwrap_or(words)
-            .to_vec()
     }
 
     pub(crate) fn layout(&self) -> Option<&Layout> {
@@ -145,17 +125,14 @@ impl ScriptState {
         self.parameters.get(node.index()).map_or(&[], Vec::as_slice)
     }
 
-    /// The parameter lists to evaluate a contract with: a node's parameters plus the regions of the replicas. The regions
+    /// The configurations to evaluate a contract with: a node's parameters plus the regions of the replicas. The regions
     /// of a shard aren't known, so this returns both extremes: all replicas in one region, and each in a different one.
-    pub(crate) fn with_regions(&self, parameters: Vec<u64>, members: u16) -> Vec<Vec<u64>> {
-        if self.regions.is_empty() {
-            return vec![parameters];
-        }
-        if self.layout.is_none() {
-            return vec![[&*parameters, &self.regions].concat()];
+    pub(crate) fn with_regions(&self, values: Vec<u64>, members: u16) -> Vec<Configuration> {
+        if self.layout.is_none() || self.regions == Regions::default() {
+            return vec![sharding::configuration(values, None, &self.regions)];
         }
         let apart: Vec<u16> = (0..members).collect();
-        vec![[&*parameters, &regions::words(&apart, &[])].concat(), parameters]
+        vec![sharding::configuration(values.clone(), None, &Regions::new(&apart, &[])), values.into()]
     }
 
     pub(crate) fn parameters_by_node(&self) -> &[Vec<u64>] {
@@ -291,9 +268,9 @@ impl ScriptState {
                 let (least, most) = parameter.range.bounds(group);
                 *value = (*value).clamp(least, most);
             }
-            sharding::encode_parameters(layout.as_ref(), &values, &self.regions)
+            sharding::configuration(values, layout.clone(), &self.regions)
         };
-        let each: Vec<Vec<u64>> = self.parameters.iter().map(|before| changed(before)).collect();
+        let each: Vec<Configuration> = self.parameters.iter().map(|before| changed(before)).collect();
         match only {
             // A missing node was reported already.
             Some(node) => (self.parameters.get(node.index()).into_iter())
@@ -301,7 +278,7 @@ impl ScriptState {
                 .collect(),
             // If nodes differ in parameters that this step does not name, each gets its own.
             None if each.windows(2).any(|pair| pair[0] != pair[1]) => (each.into_iter().enumerate())
-                .map(|(n, words)| Action::Configure(Some(NodeId(n as u16)), words))
+                .map(|(n, own)| Action::Configure(Some(NodeId(n as u16)), own))
                 .collect(),
             None => vec![Action::Configure(None, changed(self.parameters(NodeId(0))))],
         }

@@ -1,9 +1,10 @@
 //! Validates the script steps that need sharded data.
 
-use netsplit_protocols::partitioning::Layout;
+use netsplit_protocols::partitioning::Partitioned;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::history::Many;
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::layout::Layout;
 use netsplit_sim::protocol::About;
 
 use super::ScriptState;

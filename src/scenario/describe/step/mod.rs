@@ -29,7 +29,7 @@ pub enum Phrasing<'a> {
 
 impl Phrasing<'_> {
     /// The phrasing for a step that has been played.
-    pub fn of_played(had_effect: bool) -> Self {
+    pub(crate) fn of_played(had_effect: bool) -> Self {
         if had_effect { Self::Past } else { Self::NoEffect }
     }
 }

@@ -188,13 +188,13 @@ impl LostWrites {
     }
 
     /// Discarded writes, grouped by moment and reason.
-    pub fn discarded_groups(&self, cluster: &Cluster, names: &Names) -> Vec<LossGroup> {
+    pub(crate) fn discarded_groups(&self, cluster: &Cluster, names: &Names) -> Vec<LossGroup> {
         let of = |lost: &LostWrite| (lost.event, lost.op, lost.describe_cause(cluster, names));
         group_losses(cluster, self.discarded.iter().map(of))
     }
 
     /// Writes that were overwritten unseen, grouped by moment and reason.
-    pub fn overwritten_groups(&self, cluster: &Cluster, names: &Names) -> Vec<LossGroup> {
+    pub(crate) fn overwritten_groups(&self, cluster: &Cluster, names: &Names) -> Vec<LossGroup> {
         let of = |overwrite: &Overwrite| {
             (overwrite.event, overwrite.op, texts::overwritten_unseen(names.node(overwrite.node)))
         };

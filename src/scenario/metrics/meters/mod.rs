@@ -12,6 +12,7 @@ mod weighted;
 
 use netsplit_sim::history::{CallKind, History, Many, Operation, Outcome, Query};
 use netsplit_sim::ids::{ClientId, OpId};
+use netsplit_sim::reasons::Reason;
 use netsplit_sim::time::{Span, Time};
 
 use crate::metrics::Point;
@@ -56,7 +57,7 @@ pub struct Request {
 }
 
 impl Request {
-    /// Only [`crate::Session::requests`] knows whether a read was stale or forged.
+    /// Only [`crate::PlayedRun::requests`] knows whether a read was stale or forged.
     pub fn of(operation: &Operation) -> Self {
         let succeeded = is_served(operation.outcome);
         Self {
@@ -103,7 +104,7 @@ impl Request {
 /// Whether an operation succeeded. A proposal that lost counts too, because its client learned the decision.
 pub fn is_served(outcome: Outcome) -> bool {
     match outcome {
-        Outcome::Refused(reason) => netsplit_protocols::wording::is_decision(reason),
+        Outcome::Refused(reason) => reason == Reason::AlreadyChosen,
         outcome => outcome.is_success(),
     }
 }
@@ -247,7 +248,7 @@ impl Reading {
     /// Leaves out the failures of requests from before the window, if their client's later requests of that
     /// kind were all served. Those failures are the timeouts of an outage that has ended. `None` if there are
     /// no such failures.
-    pub fn after_recovery(&self) -> Option<Self> {
+    pub(crate) fn after_recovery(&self) -> Option<Self> {
         let mut reading = self.clone();
         for outcomes in reading.clients.iter_mut().flatten() {
             if outcomes.served > 0 && outcomes.unserved == outcomes.unserved_earlier {
@@ -310,11 +311,6 @@ impl Reading {
         measured.map(|(client, _)| client).collect()
     }
 
-    /// The clients that are in the fraction of fresh reads.
-    pub fn checked_clients(&self) -> Vec<ClientId> {
-        self.outcomes(false).filter(|(_, reads)| reads.checked > 0).map(|(client, _)| client).collect()
-    }
-
     /// The number of clients that were served, or unserved, or both.
     pub fn active_clients(&self, of_writes: bool) -> usize {
         let is_active = |outcomes: &Outcomes| outcomes.last_success.or(outcomes.last_trouble).is_some();
@@ -339,7 +335,7 @@ impl Reading {
 
     /// The fraction of writes or reads that were served, where each request has the weight that it has in the availability of
     /// both. So that availability always lies between its two parts. Separate means over the clients don't guarantee that.
-    pub fn availability_part(&self, of_writes: bool) -> Option<f64> {
+    pub(crate) fn availability_part(&self, of_writes: bool) -> Option<f64> {
         let (mut served, mut all) = (0.0, 0.0);
         for client in &self.clients {
             let requests: u32 = client.iter().map(|outcomes| outcomes.served + outcomes.unserved).sum();

@@ -97,7 +97,7 @@ fn a_reading_does_not_change_when_the_run_continues() {
             Session::new(templates::round_robin(id, templates::THREE_CONTINENTS, 3)).expect("valid");
         session.advance(at(3_000), u64::MAX);
         let isolated = netsplit_sim::action::Action::Isolate(netsplit_sim::ids::NodeId(0).into());
-        session.act(isolated).expect("n1 exists");
+        session.edit().act(isolated).expect("n1 exists");
         let window = Window { from: at(2_000), to: at(4_500) };
         let mut read_at = |now: Time| {
             session.advance(now, u64::MAX);

@@ -1,6 +1,4 @@
-//! How the lab and the command line present write-all replication.
-
-use netsplit_protocols::profile::{Coordinator, Counted, Preset, Profile, WriteCost};
+use netsplit_protocols::profile::{Coordinator, Preset, Profile};
 
 pub(crate) static PROFILE: Profile = Profile {
     presets: &[Preset {
@@ -10,21 +8,7 @@ pub(crate) static PROFILE: Profile = Profile {
         system: "PostgreSQL, all standbys synchronous",
         ..Preset::DEFAULT
     }],
-    glossary: &[(
-        "[primary, backup](primary-backup)",
-        "The primary accepts all writes and sends them to the backups.",
-    )],
-    write_costs: &[WriteCost {
-        title: "all backups",
-        parameters: &[],
-        counted: Counted::Client,
-        formula: "2n",
-        expected: |n| 2 * n,
-        source: "Distributed systems for fun and profit, chapter 4",
-    }],
-    scaled_timeouts: &[("resend", 4)],
     coordinator: Coordinator::Primary,
-    why_not_guaranteed: super::contract::why_not_guaranteed,
     flaws: super::Flaw::ALL,
     ..Profile::DEFAULT
 };

@@ -3,13 +3,13 @@
 //! It reads the history itself, and shares no arithmetic with [`netsplit_scenario::metrics::meters`].
 
 use netsplit_checkers::VerdictKind;
-use netsplit_protocols::wording::is_decision;
 use netsplit_scenario::metrics::meters::{DEADLINE, Window};
 use netsplit_shards::health::Period;
 use netsplit_shards::health::rows::Look;
 use netsplit_sim::history::{CallKind, History, Many, Operation, Outcome};
 use netsplit_sim::ids::{ClientId, Key};
 use netsplit_sim::protocol::Promise;
+use netsplit_sim::reasons::Reason;
 use netsplit_sim::time::Time;
 
 use crate::map::health::Trouble;
@@ -160,7 +160,7 @@ fn requests(history: &History) -> Vec<Request> {
 }
 
 fn is_served(operation: &Operation) -> bool {
-    operation.outcome.is_success() || matches!(operation.outcome, Outcome::Refused(why) if is_decision(why))
+    operation.outcome.is_success() || operation.outcome == Outcome::Refused(Reason::AlreadyChosen)
 }
 
 fn is_forged(history: &History, read: &Operation) -> bool {

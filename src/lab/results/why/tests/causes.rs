@@ -41,7 +41,8 @@ fn configure(lab: &mut Lab, id: &str, value: &str) -> bool {
     let session = &mut lab.run_mut(Side::A).session;
     let file =
         format!("protocol = {{ name = '{}' }}\nnodes = [{{ name = 'a' }}]\n{step}", session.about().id);
-    text::parse(&file).is_ok_and(|mut scenario| session.do_step(scenario.script.remove(0).action).is_ok())
+    text::parse(&file)
+        .is_ok_and(|mut scenario| session.edit().do_step(scenario.script.remove(0).action).is_ok())
 }
 
 #[test]

@@ -147,7 +147,7 @@ fn visible_ms(run: &Run, period: Period) -> Option<f64> {
 
 /// The writes that the command line would list as lost or overwritten. After a fault, all nodes first get five seconds together.
 fn lost(session: &mut Session, period: Period) -> usize {
-    session.fork();
+    session.edit().fork();
     let scenario = session.scenario().clone();
     if scenario.script.iter().any(is_fault_or_repair) {
         let (mut frame, mut links) = (Frame::default(), Impairments::new(&scenario));
@@ -168,7 +168,7 @@ fn lost(session: &mut Session, period: Period) -> usize {
                 })
                 .collect();
         for action in of_nodes.into_iter().chain(links.repairs()).chain([Action::HealAll]) {
-            _ = session.act(action);
+            _ = session.edit().act(action);
         }
         session.advance(session.now() + Span::from_s(5), u64::MAX);
     }

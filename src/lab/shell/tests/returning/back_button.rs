@@ -43,7 +43,14 @@ impl Tab {
         let session = &self.lab.run(Side::A).session;
         let tree = self.lab.workspace.branches.tree();
         let tree = tree.iter().map(|(branch, depth)| (branch.name.clone(), *depth)).collect();
-        (session.hash(), session.now(), session.horizon(), session.can_undo(), session.can_redo(), tree)
+        (
+            session.hash(),
+            session.now(),
+            session.horizon(),
+            session.changes().can_undo(),
+            session.changes().can_redo(),
+            tree,
+        )
     }
 }
 
@@ -64,7 +71,9 @@ fn back_restores_the_previous_run() {
     build(&mut tab);
     let first = tab.seen();
     tab.does(|lab| lab.open_example(2));
-    assert!(!tab.lab.run(Side::A).session.can_undo() && tab.lab.workspace.branches.tree().is_empty());
+    assert!(
+        !tab.lab.run(Side::A).session.changes().can_undo() && tab.lab.workspace.branches.tree().is_empty()
+    );
     tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
     let second = tab.seen();
     let link = lab().workspace.own_route().expect("short").print();
@@ -146,7 +155,7 @@ fn a_comparison_comes_back_with_both_runs_and_their_undo() {
     assert_eq!(tab.scripts(), [2, 2]);
     tab.does(|lab| lab.apply(|lab| lab.workspace.end_comparison(Side::A)));
     assert_eq!(tab.lab.workspace.branches.tree().len(), 2);
-    assert!(tab.lab.run(Side::A).session.can_undo());
+    assert!(tab.lab.run(Side::A).session.changes().can_undo());
 }
 
 #[test]
@@ -220,7 +229,7 @@ fn a_comparison_is_there_after_a_reload_with_its_undo() {
     tab.reload();
     assert_eq!(tab.scripts(), [3, 3]);
     tab.does(|lab| lab.apply(|lab| lab.workspace.end_comparison(Side::B)));
-    assert!(tab.lab.run(Side::A).session.can_undo());
+    assert!(tab.lab.run(Side::A).session.changes().can_undo());
 }
 
 const FIRST: &str = "#/chapter/1/light-floor";
@@ -346,6 +355,6 @@ fn the_newer_of_the_address_and_the_stored_run_wins() {
         tab.runs = runs.to_owned();
         tab.reload();
         assert_eq!(tab.seen().0, crashed.0);
-        assert!(!tab.lab.run(Side::A).session.can_undo());
+        assert!(!tab.lab.run(Side::A).session.changes().can_undo());
     }
 }

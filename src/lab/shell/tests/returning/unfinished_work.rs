@@ -260,7 +260,7 @@ fn leaving_an_assignment_keeps_the_run_and_offers_to_return_even_without_storage
         tab.crash(1);
         tab.does(|lab| lab.accept(Offer::ReturnToAssignment));
         assert!(tab.lab.assignment().is_some() && tab.scenario() == attempt);
-        assert!(tab.lab.run(Side::A).session.can_undo());
+        assert!(tab.lab.run(Side::A).session.changes().can_undo());
     }
 }
 

@@ -24,7 +24,7 @@ impl ClusterPlayer {
         }
         for session in &mut self.sessions {
             for action in setup.missing_actions(session).iter().chain(actions) {
-                session.do_step(action.clone()).expect("a valid action");
+                session.edit().do_step(action.clone()).expect("a valid action");
             }
         }
     }

@@ -9,6 +9,7 @@ mod tests;
 mod texts;
 mod tiles;
 
+use netsplit_protocols::partitioning::Partitioned;
 use netsplit_scenario::Session;
 use netsplit_scenario::describe::Names;
 use netsplit_scenario::format::fields::Fields;

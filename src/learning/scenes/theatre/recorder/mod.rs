@@ -304,7 +304,7 @@ impl Recorder {
             // Somebody joins the crowd.
             EventKind::Invoked { .. } => self.crowd.is_some(),
             // Seats may have changed shops.
-            EventKind::Noted { .. } => self.play.built().layout.is_some(),
+            EventKind::Noted { .. } => self.play.built().layout().is_some(),
             _ => false,
         };
         self.play.cluster().trace().since(self.seen).iter().any(stays)
@@ -326,7 +326,7 @@ impl Recorder {
 
     /// With sharding, moves people who want a certain seat to a shop that has it.
     fn go_to_their_seats(&mut self) -> Result<(), Problem> {
-        if self.play.built().layout.is_none() {
+        if self.play.built().layout().is_none() {
             return Ok(());
         }
         let mut frame = Frame::default();
@@ -362,7 +362,7 @@ impl Recorder {
     /// Sells with compare-and-set if the protocol supports it, so that only a free seat is sold.
     fn sale(&self, seat: u32) -> history::Call {
         let built = self.play.built();
-        if (built.entry.calls)(&built.parameters).contains(&CallKind::Cas) {
+        if (built.entry.calls)(&built.configuration).contains(&CallKind::Cas) {
             history::Call::Cas { key: Key(seat), from: None, to: Value::FRESH }
         } else {
             buys(seat)
@@ -401,7 +401,7 @@ impl Recorder {
 
 /// How many nodes have to respond to a read, according to the protocol's contract.
 fn nodes_per_read(built: &Built) -> u64 {
-    match (built.entry.contract)(&built.parameters, built.group_size).reads {
+    match (built.entry.contract)(&built.configuration.values.clone().into(), built.group_size).reads {
         Needs::Any(nodes) => nodes.into(),
         Needs::Primary(others) => u64::from(others) + 1,
         Needs::Roles(_) => 1,

@@ -53,7 +53,7 @@ fn played(scenario: Scenario) -> Session {
 /// Whether each operation succeeded. Whatever did not was refused because a node is full.
 fn accepted(session: &Session) -> Vec<bool> {
     let is_accepted = |outcome: Outcome| match outcome {
-        Outcome::Refused(netsplit_sim::reasons::NODE_FULL) => false,
+        Outcome::Refused(netsplit_sim::reasons::Reason::NodeFull) => false,
         outcome => {
             assert!(outcome.is_success(), "{}: {outcome:?}", session.about().id);
             true
@@ -65,7 +65,7 @@ fn accepted(session: &Session) -> Vec<bool> {
 #[test]
 fn a_full_node_takes_no_new_keys_and_serves_the_others() {
     // Consensus refuses the second write to a key anyway.
-    for entry in netsplit_protocols::ALL.iter().filter(|entry| entry.purpose() != Purpose::Consensus) {
+    for entry in netsplit_protocols::ALL.iter().filter(|entry| entry.purpose != Purpose::Consensus) {
         let netsplit_sim::protocol::About { id, transactions, .. } = (entry.about)();
         // With transactions each key is on one node only.
         let mut scenario = store(id, if transactions { 1 } else { 3 }, 4);

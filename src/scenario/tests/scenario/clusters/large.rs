@@ -62,12 +62,12 @@ fn a_crowd_is_cut_and_healed() {
     session.advance(Time(300_000_000), u64::MAX);
     let all = || (0..limits::NODES as u16).map(|node| Endpoint::from(NodeId(node)));
     let (odd, even) = all().partition(|endpoint| endpoint.node().is_some_and(|node| node.0 % 2 == 1));
-    session.act(Action::Partition(vec![odd, even])).expect("valid");
-    session.act(Action::Isolate(ClientId(0).into())).expect("valid");
+    session.edit().act(Action::Partition(vec![odd, even])).expect("valid");
+    session.edit().act(Action::Isolate(ClientId(0).into())).expect("valid");
     let mut frame = netsplit_sim::frame::Frame::default();
     session.frame(&mut frame);
     assert_eq!(frame.links.len(), 128 * 128 + 256);
-    session.act(Action::HealAll).expect("valid");
+    session.edit().act(Action::HealAll).expect("valid");
     session.frame(&mut frame);
     assert_eq!(frame.links, []);
 }

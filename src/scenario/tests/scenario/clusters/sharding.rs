@@ -326,7 +326,8 @@ fn without_a_split_all_of_it_is_refused() {
 
     // Gestures are refused as well.
     let mut session = Session::new(Scenario::default()).expect("valid");
-    let refused = |session: &mut Session, action| session.act(action).expect_err("not sharded").message;
+    let refused =
+        |session: &mut Session, action| session.edit().act(action).expect_err("not sharded").message;
     assert!(refused(&mut session, Action::Reshape(Reshape::Join(NodeId(2)))).contains("spare = true"));
     assert!(refused(&mut session, Action::Ask(ClientId(0), Many::All)).ends_with(needs));
     assert!(session.scenario().script.is_empty());
@@ -417,7 +418,7 @@ fn what_shards_and_nodes_carry_is_told() {
     // Both copies are needed for a read: what is on n2 can't be read without it.
     let held = now.map.shards.iter().filter(|shard| shard.members.contains(&NodeId(1)));
     let held: usize = held.map(|shard| now.map.held(shard.id).count()).sum();
-    session.act(Action::Crash(NodeId(1))).expect("valid");
+    session.edit().act(Action::Crash(NodeId(1))).expect("valid");
     let without = sharding(&session);
     assert!((without.available - (1.0 - held as f64 / 60.0)).abs() < 1e-9, "{} of {held}", without.available);
     assert!(!without.nodes[1].up);
@@ -452,7 +453,7 @@ fn a_node_that_joins_gets_its_keys() {
     // Without the step there was no move.
     let mut undone = session.scenario().clone();
     undone.script.clear();
-    session.edit(undone).expect("valid");
+    session.edit().replace(undone).expect("valid");
     session.resume(u64::MAX);
     assert_eq!(sharding(&session).moved.since, None);
 }
@@ -592,7 +593,7 @@ fn gestures_on_the_split_become_steps() {
     let mut session = Session::new(ring("raft")).expect("valid");
     session.seek(ms(500), u64::MAX);
     let act = |session: &mut Session, action: Action| {
-        session.act(action).expect("valid");
+        session.edit().act(action).expect("valid");
         session.scenario().script.last().expect("a step").action.clone()
     };
     assert_eq!(
@@ -615,26 +616,26 @@ fn gestures_on_the_split_become_steps() {
         act(&mut session, Action::Ask(ClientId(0), Many::Pair { first: Key(3), second: Key(4) })),
         StepAction::Do(Action::Ask(ClientId(0), Many::Pair { first: Key(3), second: Key(4) }))
     );
-    let problem = session.act(Action::Reshape(Reshape::Split(Key(60)))).expect_err("no such key");
+    let problem = session.edit().act(Action::Reshape(Reshape::Split(Key(60)))).expect_err("no such key");
     assert_eq!(problem.message, "expected a key from 1 to 60, but found 61");
     // The parameters of the protocol and of the sharding change independently.
     let mut values = session.parameters(NodeId(0));
     let about = session.about().clone();
     let place = about.parameters.iter().position(|p| p.id == "heartbeat").expect("a parameter of raft");
     values[place] = Span::from_ms(77).0;
-    session.act(Action::Configure(None, values.clone())).expect("valid");
-    session.configure_partitioning("chunk", 3, None).expect("valid");
+    session.edit().act(Action::Configure(None, values.clone().into())).expect("valid");
+    session.edit().configure_partitioning("chunk", 3).expect("valid");
     let now: Vec<(&str, u64)> = session.partitioning().iter().map(|(p, value)| (p.id, *value)).collect();
     assert!(now.contains(&("chunk", 3)) && now.contains(&("replicas", 2)), "{now:?}");
     assert_eq!(session.parameters(NodeId(0)), values);
-    session.configure_partitioning("chunk", 0, None).expect_err("out of bounds");
-    session.configure_partitioning("chunks", 3, None).expect_err("no such parameter");
+    session.edit().configure_partitioning("chunk", 0).expect_err("out of bounds");
+    session.edit().configure_partitioning("chunks", 3).expect_err("no such parameter");
     // With three replicas, a group has three members, and all of them vote.
     values[about.parameters.iter().position(|p| p.id == "members").expect("a parameter of raft")] = 3;
-    session.configure_partitioning("replicas", 3, None).expect("valid");
+    session.edit().configure_partitioning("replicas", 3).expect("valid");
     assert_eq!((session.group_size(), session.parameters(NodeId(3))), (3, values));
     let steps = session.scenario().script.len();
-    assert!(session.undo());
+    assert!(session.edit().undo());
     session.resume(u64::MAX);
     assert_eq!((session.group_size(), session.scenario().script.len()), (2, steps - 1));
     // The link leads to the same run.

@@ -128,7 +128,7 @@ fn between_sites_light_follows_the_great_circle() {
         assert_eq!(link.floor, link.quality.floor(expected));
     }
     let osaka = Coordinates { latitude: 34.7, longitude: 135.5 };
-    session.act(Action::Site(SiteId(0), SiteAction::Move(osaka))).expect("possible");
+    session.edit().act(Action::Site(SiteId(0), SiteAction::Move(osaka))).expect("possible");
     session.frame(&mut frame);
     let moved = scenario.sites[1].place.distance_km(osaka);
     assert_eq!(frame.links[0].distance_km.to_bits(), moved.to_bits());
@@ -155,16 +155,16 @@ fn what_happens_to_a_site_is_one_step_and_one_undo() {
     for (n, (what, seen, said)) in deeds.into_iter().enumerate() {
         session.advance(Time::ZERO + Span::from_ms(500 * (n as u64 + 1)), u64::MAX);
         let before = look(&session);
-        session.act(Action::Site(tokyo, what)).expect("possible");
+        session.edit().act(Action::Site(tokyo, what)).expect("possible");
         assert_eq!((look(&session), session.scenario().script.len()), (seen, n + 1), "{said}");
         assert_eq!(session.describe_step(n), said);
-        assert!(session.undo());
+        assert!(session.edit().undo());
         session.resume(u64::MAX);
         assert_eq!((look(&session), session.scenario().script.len()), (before, n), "{said}");
-        assert!(session.redo());
+        assert!(session.edit().redo());
         session.resume(u64::MAX);
     }
-    session.act(Action::Site(tokyo, SiteAction::BringBack)).expect("possible");
+    session.edit().act(Action::Site(tokyo, SiteAction::BringBack)).expect("possible");
     assert_eq!(session.describe_step(4), "restarted every node in Tokyo, which changed nothing");
 }
 
@@ -172,7 +172,7 @@ fn what_happens_to_a_site_is_one_step_and_one_undo() {
 fn a_cut_off_site_can_work_on_by_itself() {
     let mut session = Session::new(with_sites("raft", &[("tokyo", 3), ("london", 2)])).expect("valid");
     session.advance(Time::ZERO + Span::from_s(2), u64::MAX);
-    session.act(Action::Site(SiteId(0), SiteAction::CutOff)).expect("possible");
+    session.edit().act(Action::Site(SiteId(0), SiteAction::CutOff)).expect("possible");
     session.advance(Time::ZERO + Span::from_s(6), u64::MAX);
     let late = |client| {
         let operations = &session.cluster().history().operations;
@@ -195,10 +195,10 @@ fn a_program_that_names_no_site_is_told() {
     scenario.clients[1].region = 1;
     let mut session = Session::new(scenario).expect("valid");
     let step = StepAction::Do(Action::Site(SiteId(9), SiteAction::Lose));
-    assert!(session.do_step(step).is_err());
+    assert!(session.edit().do_step(step).is_err());
     // Another machine is at the site of the last one, in its middle.
     let mut more = session.scenario().clone();
     more.resize_nodes(4);
     assert_eq!((more.nodes[3].region, more.nodes[3].position), (2, Position::default()));
-    session.edit(more).expect("valid");
+    session.edit().replace(more).expect("valid");
 }

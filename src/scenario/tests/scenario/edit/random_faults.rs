@@ -51,7 +51,7 @@ proptest! {
         let plan = plan(seed, &[Fault::Cut, Fault::Loss, Fault::Crash, Fault::Pause], 200.0);
         let mut session = Session::new(before.clone()).expect("valid");
         session.advance(Time(playhead), u64::MAX);
-        let added = session.add_faults(&plan).expect("it fits");
+        let added = session.edit().add_faults(&plan).expect("it fits");
         session.resume(u64::MAX);
         let with = session.scenario().clone();
         prop_assert_eq!(&with, &before.with_faults(&plan).expect("it fits"));
@@ -59,10 +59,10 @@ proptest! {
         let mut fresh = Session::new(with.clone()).expect("valid");
         fresh.advance(Time(playhead), u64::MAX);
         prop_assert_eq!((session.now(), session.hash()), (Time(playhead), fresh.hash()));
-        prop_assert_eq!(session.undo(), added > 0);
+        prop_assert_eq!(session.edit().undo(), added > 0);
         session.resume(u64::MAX);
         prop_assert_eq!(session.scenario(), &before);
-        if session.redo() {
+        if session.edit().redo() {
             prop_assert_eq!(session.scenario(), &with);
         }
     }
@@ -87,9 +87,9 @@ fn a_plan_that_does_not_fit_says_so() {
             ..Scenario::default()
         };
         let mut session = Session::new(scenario.clone()).expect("valid");
-        let problem = session.add_faults(plan).expect_err("it does not fit").to_string();
+        let problem = session.edit().add_faults(plan).expect_err("it does not fit").to_string();
         assert_eq!(session.scenario(), &scenario);
-        assert!(!session.can_undo());
+        assert!(!session.changes().can_undo());
         problem
     };
     let many = sentence(&FaultPlan { until: Time(80_000_000_000_000), ..plan(1, &Fault::ALL, 1_000.0) });
@@ -119,6 +119,6 @@ fn a_plan_that_does_not_fit_says_so() {
 #[test]
 fn a_plan_without_faults_adds_nothing_and_is_nothing_to_undo() {
     let mut session = Session::new(Scenario::default()).expect("valid");
-    assert_eq!(session.add_faults(&plan(1, &[Fault::Retry], 60.0)), Ok(0));
-    assert!(!session.can_undo());
+    assert_eq!(session.edit().add_faults(&plan(1, &[Fault::Retry], 60.0)), Ok(0));
+    assert!(!session.changes().can_undo());
 }

@@ -104,7 +104,7 @@ fn a_protocol_keeps_what_its_card_promises_whatever_was_set_for_the_one_before()
         for entry in netsplit_protocols::ALL.iter().filter(|entry| (entry.about)().id != about.id) {
             let id = (entry.about)().id;
             let session = Session::new(scenario.with_protocol(id).0).expect("valid");
-            let card = (entry.contract)(&entry.lab_parameters(3), 3);
+            let card = (entry.contract)(&entry.lab_parameters(3).into(), 3);
             assert_eq!(session.contract(), card, "{id} after {}", about.id);
         }
     }

@@ -355,7 +355,7 @@ fn a_whole_scenario_reads_as_it_is_meant() {
     )
     .expect("valid");
     let built = build(&scenario).expect("valid");
-    assert_eq!(built.parameters[..3], [1, 1, 50_500_000]);
+    assert_eq!(built.configuration.values[..3], [1, 1, 50_500_000]);
     assert_eq!(built.setup.nodes[0].clock_skew_ns, -500_000);
     assert_eq!(built.setup.network.bandwidth, 1_250_000);
     assert_eq!(built.setup.links[0].quality.bandwidth, 1_250_000);
@@ -363,8 +363,8 @@ fn a_whole_scenario_reads_as_it_is_meant() {
     use netsplit_sim::action::Action;
     use netsplit_sim::ids::NodeId;
     use netsplit_sim::time::Span;
-    let mut configured = built.parameters.clone();
-    configured[1] = 0;
+    let mut configured = built.configuration.clone();
+    configured.values[1] = 0;
     assert_eq!(built.script[0].action, Action::Configure(Some(NodeId(1)), configured));
     // What a step does not name stays as it is on that link.
     let Action::SetLink(_, _, quality) = &built.script[1].action else { panic!("a link is set") };

@@ -1,11 +1,13 @@
 //! Random shardings, and what can be done with them.
 
-use netsplit_protocols::partitioning::{self, layout};
+use netsplit_protocols::partitioning;
 use netsplit_scenario::model::{Block, Parameters, Partitioning, StepAction};
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::history::Many;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
+use netsplit_sim::layout::ShardSettings;
 use netsplit_sim::protocol::Parameter;
+use netsplit_sim::protocol::Settings as _;
 use proptest::collection::btree_map;
 use proptest::prelude::*;
 use proptest::sample::subsequence;
@@ -13,7 +15,7 @@ use proptest::sample::subsequence;
 /// The parameters of a scheme.
 fn known(scheme: &str) -> Vec<Parameter> {
     let own = partitioning::find(scheme).map(|entry| (entry.about)().parameters);
-    layout::parameters().into_iter().chain(own.unwrap_or_default()).collect()
+    ShardSettings::parameters().into_iter().chain(own.unwrap_or_default()).collect()
 }
 
 /// Those of them that leave the number of copies and the controller as they are.

@@ -255,7 +255,9 @@ fn contracts_limit_only_faults_that_are_counted() {
                 settings.last_mut().expect("just pushed")[place] = value;
             }
         }
-        for tolerance in settings.iter().flat_map(|values| (entry.contract)(values, nodes).tolerances) {
+        for tolerance in
+            settings.into_iter().flat_map(|values| (entry.contract)(&values.into(), nodes).tolerances)
+        {
             let is_counted = match tolerance.survives {
                 Survives::Any => true,
                 Survives::Nodes(_) => counted[..2].contains(&tolerance.fault),

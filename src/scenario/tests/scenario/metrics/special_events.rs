@@ -8,11 +8,13 @@ use netsplit_scenario::metrics::lost_writes::LostWrites;
 use netsplit_scenario::{Metrics, Scenario, build};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
-use netsplit_sim::frame::{Frame, Inspection, KeyView, ReplicaView};
+use netsplit_sim::frame::{Frame, KeyView, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Endpoint, Key, MessageId, NodeId, OpId, Value, Version};
 use netsplit_sim::observe::lost_writes::Written;
-use netsplit_sim::protocol::{About, Answer, Command, Context, Kind, Label, Protocol, Request};
+use netsplit_sim::protocol::{
+    self, Answer, Configuration, Context, Label, Name, Never, Order, Place, Protocol, Request,
+};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Time;
 
@@ -41,48 +43,65 @@ impl Sets {
     }
 }
 
-impl Protocol for Sets {
-    type Message = (Call, Version, OpId);
-    type Timer = ();
-    type Stable = ();
+netsplit_sim::kinds! {
+    #[derive(Clone, Hash)]
+    enum Message {
+        /// It is for the test.
+        Tell(Call, Version, OpId),
+    }
+}
 
-    fn about() -> About {
-        let kind = |name| Kind { name, summary: "It is for the test." };
-        About {
-            id: "sets",
-            title: "Sets",
-            summary: "Tells everybody everything.",
-            paper: "None.",
-            parameters: Vec::new(),
-            messages: vec![kind("Tell")],
-            timers: Vec::new(),
-            notes: vec![kind("asked"), kind("told what to do")],
-            commands: vec![Command {
-                id: "note",
-                title: "Note",
-                summary: "It notes it.",
-                done: "told {node} to note it",
-                target: false,
-                promotion: None,
-            }],
-            transactions: false,
-        }
+netsplit_sim::kinds! {
+    #[derive(Clone, Copy)]
+    enum Note {
+        /// It is for the test.
+        Asked = "asked",
+        /// It is for the test.
+        Told = "told what to do",
+    }
+}
+
+netsplit_sim::commands! {
+    enum Command {
+        /// It notes it.
+        Note { id: "note", title: "Note", done: "told {node} to note it" },
+    }
+}
+
+impl protocol::Message for Message {
+    type Kind = Self;
+
+    fn label(&self) -> Label {
+        let Self::Tell(call, version, op) = self;
+        Label::new(self, 40).of(*op).carrying(call.key(), *version)
     }
 
-    fn boot(me: NodeId, nodes: u16, _parameters: &[u64], (): ()) -> Self {
+    fn forge(&mut self, _value: Value) {}
+}
+
+impl Protocol for Sets {
+    type Settings = ();
+    type Message = Message;
+    type Timer = Never;
+    type Note = Note;
+    type Command = Command;
+    type Disk = ();
+
+    const NAME: Name =
+        Name { id: "sets", title: "Sets", summary: "Tells everybody everything.", paper: "None." };
+
+    fn boot(me: NodeId, nodes: u16, _settings: &(), (): ()) -> Self {
         Self { nodes, me, nothing: (), held: BTreeMap::new() }
     }
 
-    fn stable(&mut self) -> &mut () {
+    fn disk(&mut self) -> &mut () {
         &mut self.nothing
     }
-
-    fn on_start(&mut self, _context: &mut Context<'_, Self>) {}
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
         let version = Version { counter: u64::from(request.op.0) + 1, node: self.me };
         if let Call::Read { key } = request.call {
-            context.note(0);
+            context.note(Note::Asked);
             let found = self.held.get(&key).into_iter().flatten();
             let mut found: Vec<_> = found.map(|(value, version, _)| (*value, *version)).collect();
             let answer = match found.len() {
@@ -93,7 +112,7 @@ impl Protocol for Sets {
         }
         self.apply(request.call, version, request.op, context);
         for other in (0..self.nodes).map(NodeId).filter(|other| *other != self.me) {
-            context.send(other, (request.call, version, request.op));
+            context.send(other, Message::Tell(request.call, version, request.op));
         }
         context.reply(request, Answer::Written(version));
     }
@@ -101,28 +120,18 @@ impl Protocol for Sets {
     fn on_message(
         &mut self,
         _from: NodeId,
-        (call, version, op): Self::Message,
+        Message::Tell(call, version, op): Message,
         context: &mut Context<'_, Self>,
     ) {
         self.apply(call, version, op, context);
     }
 
-    fn on_timer(&mut self, (): (), _context: &mut Context<'_, Self>) {}
+    fn on_timer(&mut self, _timer: Never, _context: &mut Context<'_, Self>) {}
 
-    fn on_configure(&mut self, _parameters: &[u64], _context: &mut Context<'_, Self>) {}
-
-    fn on_command(&mut self, _command: u8, _target: Option<NodeId>, context: &mut Context<'_, Self>) {
-        context.note(1);
-    }
-
-    fn forge(_message: &mut Self::Message, _value: Value) {}
-
-    fn label((call, version, op): &Self::Message) -> Label {
-        Label { kind: 0, bytes: 40, op: Some(*op), version: Some((call.key(), *version)) }
-    }
-
-    fn timer_label((): ()) -> u8 {
-        0
+    fn on_order(&mut self, order: Order<'_, Self>, context: &mut Context<'_, Self>) {
+        if let Order::Command(Command::Note, _) = order {
+            context.note(Note::Told);
+        }
     }
 
     fn view(&self, view: &mut ReplicaView) {
@@ -132,14 +141,9 @@ impl Protocol for Sets {
         }
     }
 
-    fn inspect(&self, _inspection: &mut Inspection) {}
-
-    fn keeps(&self, written: &Written) -> bool {
-        self.held.get(&written.key).is_some_and(|held| held.iter().any(|(_, _, op)| *op == written.op))
-    }
-
-    fn footprint(&self) -> usize {
-        size_of::<Self>()
+    fn keeps(&self, written: &Written, place: Place) -> bool {
+        place == Place::Disk
+            && self.held.get(&written.key).is_some_and(|held| held.iter().any(|(_, _, op)| *op == written.op))
     }
 }
 
@@ -160,7 +164,7 @@ impl Run {
         let setup = build(&scenario).expect("valid").setup;
         let names = |names: [&str; 3]| names.map(str::to_owned).to_vec();
         let metrics = Metrics::new(names(["n1", "n2", "n3"]), names(["c1", "c2", ""])[..2].to_vec());
-        Self { cluster: Cluster::new::<Sets>(&setup, &[]), metrics }
+        Self { cluster: Cluster::new::<Sets>(&setup, &Configuration::default()), metrics }
     }
 
     fn until(&mut self, ms: u64) {

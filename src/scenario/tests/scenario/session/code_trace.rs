@@ -54,7 +54,7 @@ fn the_files_are_the_ones_that_were_compiled() {
 fn what_a_node_handled_has_its_handler() {
     for protocol in 0..ALL.len() {
         let mut session = play(protocol, 700);
-        session.act(Action::Crash(NodeId(0))).expect("may be done");
+        session.edit().act(Action::Crash(NodeId(0))).expect("may be done");
         session.advance(Time(1_500_000_000), u64::MAX);
         let (hash, now) = (session.hash(), session.now());
         let trace = session.cluster().trace().clone();

@@ -147,11 +147,11 @@ fn a_changed_script_replays_only_from_the_changed_step() {
     let mut session = played(scenario.clone());
     let mut other = scenario.clone();
     other.script[4].at = Time(1_100_000_000);
-    session.edit(other.clone()).expect("valid");
+    session.edit().replace(other.clone()).expect("valid");
     assert!(session.now() > Time::ZERO, "it didn't start over");
     session.resume(u64::MAX);
     assert_eq!(session.hash(), played(other).hash());
-    assert!(session.undo());
+    assert!(session.edit().undo());
     session.resume(u64::MAX);
     assert_eq!(session.hash(), played(scenario).hash());
 }

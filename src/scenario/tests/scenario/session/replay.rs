@@ -133,20 +133,20 @@ fn perform(session: &mut Session, doing: Doing) {
         Doing::Step => drop(session.step()),
         Doing::StepBack(stride) => drop(session.step_back(Stride::ALL[stride])),
         Doing::SeekEvent(event) => drop(session.seek_event(EventId(event))),
-        Doing::Bookmark(at) => session.bookmark(Time(at), "look here").expect("a short caption"),
-        Doing::Act(action) => session.act(action).expect("a valid action"),
-        Doing::Drag(group, action) => session.act_grouped(group, action).expect("a valid action"),
-        Doing::Undo => assert_eq!(session.can_undo(), session.undo()),
-        Doing::Redo => assert_eq!(session.can_redo(), session.redo()),
-        Doing::Fork => session.fork(),
+        Doing::Bookmark(at) => session.edit().bookmark(Time(at), "look here").expect("a short caption"),
+        Doing::Act(action) => session.edit().act(action).expect("a valid action"),
+        Doing::Drag(group, action) => session.edit().in_group(group).act(action).expect("a valid action"),
+        Doing::Undo => assert_eq!(session.changes().can_undo(), session.edit().undo()),
+        Doing::Redo => assert_eq!(session.changes().can_redo(), session.edit().redo()),
+        Doing::Fork => session.edit().fork(),
         Doing::Edit(seed) => {
             let scenario = Scenario { seed, ..session.scenario().clone() };
-            session.edit(scenario).expect("a valid scenario");
+            session.edit().replace(scenario).expect("a valid scenario");
         }
         Doing::EditGrouped(group, keys) => {
             let keys = keys.max(2);
             let scenario = Scenario { keys, ..session.scenario().clone() };
-            session.edit_grouped(group, scenario).expect("a valid scenario");
+            session.edit().in_group(group).replace(scenario).expect("a valid scenario");
         }
         Doing::Look => {
             session.metrics();
@@ -172,14 +172,14 @@ proptest! {
         // And everything can be taken back to where it began, and made again.
         let (after, now) = (session.scenario().clone(), session.now());
         let mut count = 0;
-        while session.undo() {
+        while session.edit().undo() {
             count += 1;
         }
         finish(&mut session);
         prop_assert_eq!(session.scenario().clone(), playable(seed, if quorum { "quorum" } else { "primary-backup" }));
         prop_assert_eq!(session.hash(), plain(session.scenario(), now));
         for _ in 0..count {
-            prop_assert!(session.redo());
+            prop_assert!(session.edit().redo());
         }
         prop_assert_eq!(session.scenario(), &after);
         assert_true_to_its_scenario(&mut session);
@@ -234,19 +234,19 @@ fn what_is_undone_was_never_done() {
     let scenario = playable(9, "primary-backup");
     let mut session = open(scenario.clone());
     session.advance(ms(400), u64::MAX);
-    session.act(Action::Crash(NodeId(0))).expect("valid");
+    session.edit().act(Action::Crash(NodeId(0))).expect("valid");
     session.advance(ms(800), u64::MAX);
     assert_ne!(session.hash(), plain(&scenario, ms(800)));
     let crashed = session.hash();
-    assert!(session.can_undo() && !session.can_redo());
-    assert!(session.undo());
+    assert!(session.changes().can_undo() && !session.changes().can_redo());
+    assert!(session.edit().undo());
     assert!(session.is_replaying());
     assert_eq!(session.seek_target(), ms(800));
     finish(&mut session);
     assert_eq!((session.now(), session.hash()), (ms(800), plain(&scenario, ms(800))));
     assert_eq!(session.scenario(), &scenario);
-    assert!(!session.undo(), "the scenario's own script is not taken back");
-    assert!(session.redo());
+    assert!(!session.edit().undo(), "the scenario's own script is not taken back");
+    assert!(session.edit().redo());
     finish(&mut session);
     assert_eq!(session.hash(), crashed);
     assert_true_to_its_scenario(&mut session);
@@ -256,22 +256,30 @@ fn what_is_undone_was_never_done() {
 fn a_drag_is_taken_back_as_one() {
     let mut session = open(playable(9, "quorum"));
     session.advance(ms(100), u64::MAX);
-    session.act(Action::HealAll).expect("valid");
+    session.edit().act(Action::HealAll).expect("valid");
     for x_km in 0..20 {
-        session.act_grouped(7, Action::Move(NodeId(1).into(), Position { x_km, y_km: 0 })).expect("valid");
+        session
+            .edit()
+            .in_group(7)
+            .act(Action::Move(NodeId(1).into(), Position { x_km, y_km: 0 }))
+            .expect("valid");
         session.advance(Time(session.now().0 + 16_000_000), u64::MAX);
     }
-    session.act_grouped(8, Action::Move(NodeId(1).into(), Position { x_km: 99, y_km: 0 })).expect("valid");
+    session
+        .edit()
+        .in_group(8)
+        .act(Action::Move(NodeId(1).into(), Position { x_km: 99, y_km: 0 }))
+        .expect("valid");
     let steps = session.scenario().script.len();
-    session.undo();
+    session.edit().undo();
     assert_eq!(session.scenario().script.len(), steps - 1);
-    session.undo();
+    session.edit().undo();
     assert_eq!(session.scenario().script.len(), steps - 21);
-    session.undo();
+    session.edit().undo();
     assert_eq!(session.scenario().script.len(), steps - 22);
-    assert!(!session.can_undo());
-    session.redo();
-    session.redo();
+    assert!(!session.changes().can_undo());
+    session.edit().redo();
+    session.edit().redo();
     assert_eq!(session.scenario().script.len(), steps - 1);
     assert_true_to_its_scenario(&mut session);
 }
@@ -282,7 +290,7 @@ fn a_gesture_in_the_past_leaves_what_the_script_does_later() {
     session.seek(ms(2_000), u64::MAX);
     session.seek(ms(400), u64::MAX);
     assert_eq!(session.horizon(), ms(2_000));
-    session.act(Action::Pause(NodeId(1))).expect("valid");
+    session.edit().act(Action::Pause(NodeId(1))).expect("valid");
     let script = &session.scenario().script;
     assert_eq!(script.len(), 6);
     assert_eq!(script[1].action, StepAction::Do(Action::Pause(NodeId(1))));
@@ -294,12 +302,12 @@ fn a_gesture_in_the_past_leaves_what_the_script_does_later() {
     assert_eq!(acted(&session), 6);
     assert_eq!(session.step_of(1), Some(1));
     session.seek(ms(600), u64::MAX);
-    session.fork();
+    session.edit().fork();
     assert_eq!((session.scenario().script.len(), session.horizon()), (3, ms(600)));
     session.advance(ms(1_000), u64::MAX);
     assert_eq!(acted(&session), 3);
     assert_true_to_its_scenario(&mut session);
-    session.undo();
+    session.edit().undo();
     finish(&mut session);
     assert_eq!((acted(&session), session.now()), (6, ms(1_000)));
     assert_true_to_its_scenario(&mut session);
@@ -311,8 +319,8 @@ fn several_gestures_at_one_instant_keep_their_order() {
     session.advance(ms(250), u64::MAX);
     let (a, b) = (NodeId(0).into(), NodeId(1).into());
     for _ in 0..3 {
-        session.act(Action::Cut(a, b)).expect("valid");
-        session.act(Action::Heal(a, b)).expect("valid");
+        session.edit().act(Action::Cut(a, b)).expect("valid");
+        session.edit().act(Action::Heal(a, b)).expect("valid");
     }
     let first = &session.scenario().script[0].action;
     assert!(matches!(first, StepAction::Do(Action::Cut(..))) && session.scenario().script.len() == 6);
@@ -327,19 +335,19 @@ fn an_edit_replays_to_the_present_and_can_be_taken_back() {
     for n in 4..8 {
         let mut scenario = session.scenario().clone();
         scenario.nodes.push(Node::new(format!("n{n}"), Position { x_km: n, y_km: 0 }));
-        session.edit_grouped(1, scenario).expect("valid");
+        session.edit().in_group(1).replace(scenario).expect("valid");
     }
     finish(&mut session);
     assert_eq!((session.now(), session.scenario().nodes.len()), (ms(650), 7));
     assert!(session.find("n7").is_some());
     assert_true_to_its_scenario(&mut session);
-    session.undo();
+    session.edit().undo();
     finish(&mut session);
     assert_eq!((session.hash(), session.scenario().nodes.len()), (before, 3));
 
     let mut wrong = session.scenario().clone();
     wrong.nodes.remove(2);
-    let problems = session.edit(wrong).expect_err("the script speaks of n3");
+    let problems = session.edit().replace(wrong).expect_err("the script speaks of n3");
     assert_eq!(problems[0].to_string(), "script[2]: there is no n3 in this scenario");
     assert_eq!((session.hash(), session.scenario().nodes.len()), (before, 3));
 }
@@ -356,16 +364,16 @@ fn what_can_not_be_done_changes_nothing() {
         Action::Operate(ClientId(0), Call::Write { key: Key(0), value: Value(3) }),
         Action::SetNetwork(LinkQuality { loss: f64::NAN, ..LinkQuality::default() }),
         Action::SetPace(ClientId(0), Pace::Open { per_second: -1.0 }),
-        Action::Configure(None, vec![]),
-        Action::Configure(None, vec![9, 0, 50_000_000]),
+        Action::Configure(None, vec![].into()),
+        Action::Configure(None, vec![9, 0, 50_000_000].into()),
         Action::Move(NodeId(0).into(), Position { x_km: i32::MAX, y_km: 0 }),
     ];
     for action in bad {
-        let problem = session.act(action.clone()).expect_err("not valid");
+        let problem = session.edit().act(action.clone()).expect_err("not valid");
         assert!(!problem.message.is_empty(), "{action:?}");
     }
     assert_eq!(session.hash(), before);
-    assert!(!session.can_undo() && session.scenario().script.is_empty());
+    assert!(!session.changes().can_undo() && session.scenario().script.is_empty());
 }
 
 #[test]
@@ -374,7 +382,7 @@ fn configuring_changes_only_what_it_names() {
     let nodes = [NodeId(0), NodeId(1), NodeId(2)];
     let mut values = session.parameters(NodeId(1));
     values[0] = 1;
-    session.act(Action::Configure(Some(NodeId(1)), values.clone())).expect("valid");
+    session.edit().act(Action::Configure(Some(NodeId(1)), values.clone().into())).expect("valid");
     assert_eq!(session.parameters(NodeId(1)), values);
     assert_ne!(session.parameters(NodeId(0)), values);
     let StepAction::Configure { parameters, .. } = &session.scenario().script[0].action else {
@@ -392,7 +400,7 @@ fn configuring_changes_only_what_it_names() {
         partitioning: Default::default(),
     };
     scenario.script.insert(1, step);
-    session.edit(scenario).expect("valid");
+    session.edit().replace(scenario).expect("valid");
     finish(&mut session);
     let of: Vec<Vec<u64>> = nodes.iter().map(|node| session.parameters(*node)).collect();
     assert_eq!((of[0][1], of[1][1], of[2][1]), (3, 3, 3));
@@ -413,12 +421,12 @@ fn a_full_record_is_said_and_is_no_end() {
     let mut session = open(scenario);
     assert_eq!(session.advance(Time(u64::MAX), u64::MAX), Progress::TraceFull);
     assert!(session.is_full() && !session.step() && !session.is_replaying());
-    assert!(session.act(Action::HealAll).is_err());
+    assert!(session.edit().act(Action::HealAll).is_err());
     session.metrics();
     let end = session.now();
     assert_eq!(session.seek(Time(end.0 / 2), u64::MAX), Progress::Reached);
     assert!(!session.is_full());
-    session.act(Action::HealAll).expect("there is room again");
+    session.edit().act(Action::HealAll).expect("there is room again");
     assert_eq!(session.advance(end, 10), Progress::OutOfBudget);
 }
 

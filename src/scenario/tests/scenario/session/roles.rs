@@ -101,12 +101,12 @@ fn roles_survive_files_links_seeking_and_undo() {
     for ms in [700, 3_200, 4_900] {
         session.seek(at(ms), u64::MAX);
         let leader = frame(&session).leader().expect("one leads");
-        session.act(Action::Crash(leader)).expect("valid");
+        session.edit().act(Action::Crash(leader)).expect("valid");
         session.seek(at(5_000), u64::MAX);
         let fresh = played(session.scenario().clone(), 5_000);
         assert_eq!((session.hash(), descriptions(&session)), (fresh.hash(), descriptions(&fresh)));
         assert_ne!(session.hash(), hash);
-        assert!(session.undo());
+        assert!(session.edit().undo());
         session.resume(u64::MAX);
         assert_eq!((session.hash(), &descriptions(&session)), (hash, &described), "{ms}");
         assert_eq!(session.played_scenario(), opened.played_scenario());

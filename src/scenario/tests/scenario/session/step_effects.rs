@@ -46,7 +46,7 @@ fn a_step_that_changed_nothing_says_so_and_no_other_does() {
                 _ => [Action::ReleaseMessage(message), Action::DuplicateMessage(message)][b as usize].clone(),
             };
             let before = looked(&session);
-            session.act(action.clone()).expect("valid");
+            session.edit().act(action.clone()).expect("valid");
             let changed = looked(&session) != before;
             let step =
                 session.scenario().script.iter().rposition(|step| step.at <= session.now()).expect("it");
@@ -68,7 +68,7 @@ fn what_a_protocol_ignores_is_said_and_forgotten_with_its_moment() {
     let mut session = Session::new(playable(1, "primary-backup")).expect("valid");
     session.advance(Time(100_000_000), u64::MAX);
     for (node, idle) in [(0, true), (1, false)] {
-        session.act(Action::Command(NodeId(node), 0, None)).expect("valid");
+        session.edit().act(Action::Command(NodeId(node), 0, None)).expect("valid");
         assert_eq!(session.no_op_steps().count() == 1, idle, "n1 leads already, and n2 does not");
         assert_eq!(
             session.describe_step(0),
@@ -78,7 +78,7 @@ fn what_a_protocol_ignores_is_said_and_forgotten_with_its_moment() {
                 "asked n2 to take over as primary"
             }
         );
-        session.undo();
+        session.edit().undo();
         assert_eq!(session.no_op_steps().count(), 0);
     }
 }
@@ -95,9 +95,9 @@ fn a_counter_below_zero_is_a_number() {
     let mut session = Session::new(scenario).expect("valid");
     let (client, key) = (ClientId(0), Key(0));
     for (amount, is) in [(3, "3"), (-4, "−1")] {
-        session.act(Action::Operate(client, Call::Add { key, amount })).expect("valid");
+        session.edit().act(Action::Operate(client, Call::Add { key, amount })).expect("valid");
         session.advance(session.now() + Span::from_s(1), u64::MAX);
-        session.act(Action::Operate(client, Call::Read { key })).expect("valid");
+        session.edit().act(Action::Operate(client, Call::Read { key })).expect("valid");
         session.advance(session.now() + Span::from_s(1), u64::MAX);
         let (history, names) = (session.cluster().history(), Names::of(session.scenario()));
         let read = describe::outcome(history.operations.last().expect("a read"), history, &names);

@@ -117,8 +117,8 @@ fn bookmarks_travel_and_change_nothing() {
     let mut session = open(scenario.clone());
     session.advance(Time(400_000_000), u64::MAX);
     let before = session.hash();
-    session.bookmark(Time(300_000_000), "  the write is stuck ").expect("short");
-    session.bookmark(Time(100_000_000), "the first read").expect("short");
+    session.edit().bookmark(Time(300_000_000), "  the write is stuck ").expect("short");
+    session.edit().bookmark(Time(100_000_000), "the first read").expect("short");
     assert_eq!(session.hash(), before);
     let captions: Vec<_> = session.scenario().bookmarks.iter().map(|one| one.caption.as_str()).collect();
     assert_eq!(captions, ["the first read", "the write is stuck"]);
@@ -126,12 +126,14 @@ fn bookmarks_travel_and_change_nothing() {
     assert_eq!(&opened.scenario, session.scenario());
     let read = text::parse(&text::write(session.scenario())).expect("a text of our own");
     assert_eq!(&read, session.scenario());
-    session.bookmark(Time(100_000_000), "").expect("away with it");
+    session.edit().bookmark(Time(100_000_000), "").expect("away with it");
     assert_eq!(session.scenario().bookmarks.len(), 1);
-    assert!(session.undo() && session.undo() && session.undo() && !session.undo());
+    assert!(
+        session.edit().undo() && session.edit().undo() && session.edit().undo() && !session.edit().undo()
+    );
     assert_eq!((session.scenario(), session.hash()), (&scenario, before));
     let long = "x".repeat(281);
-    assert!(session.bookmark(Time(1), &long).is_err());
+    assert!(session.edit().bookmark(Time(1), &long).is_err());
     assert_eq!(session.scenario(), &scenario);
 }
 
@@ -139,13 +141,13 @@ fn bookmarks_travel_and_change_nothing() {
 fn what_is_laid_aside_is_taken_up_with_all_that_can_be_undone() {
     let mut session = open(playable(6, "raft"));
     session.advance(Time(500_000_000), u64::MAX);
-    session.act(netsplit_sim::action::Action::HealAll).expect("always possible");
+    session.edit().act(netsplit_sim::action::Action::HealAll).expect("always possible");
     session.advance(Time(900_000_000), u64::MAX);
     let kept = session.save();
     let mut again = Session::restore(&kept).expect("it was in force");
     while again.resume(300) == Progress::OutOfBudget {}
     assert_eq!((again.now(), again.hash()), (session.now(), session.hash()));
-    assert!(again.undo() && session.undo());
+    assert!(again.edit().undo() && session.edit().undo());
     while again.resume(300) == Progress::OutOfBudget {}
     while session.resume(300) == Progress::OutOfBudget {}
     assert_eq!(again.hash(), session.hash());

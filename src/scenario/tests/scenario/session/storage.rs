@@ -20,17 +20,18 @@ fn changed() -> Session {
         session.advance(Time(to * 1_000_000), u64::MAX);
         what(&mut session);
     };
-    go(10, &mut |session| session.act(Action::Crash(NodeId(1))).expect("possible"));
-    go(20, &mut |session| session.act(Action::Restart(NodeId(1))).expect("possible"));
-    go(20, &mut |session| session.bookmark(Time(15_000_000), "down").expect("possible"));
+    go(10, &mut |session| session.edit().act(Action::Crash(NodeId(1))).expect("possible"));
+    go(20, &mut |session| session.edit().act(Action::Restart(NodeId(1))).expect("possible"));
+    go(20, &mut |session| session.edit().bookmark(Time(15_000_000), "down").expect("possible"));
     go(30, &mut |session| {
-        session.edit(Scenario { seed: 8, ..session.scenario().clone() }).expect("valid");
+        let scenario = Scenario { seed: 8, ..session.scenario().clone() };
+        session.edit().replace(scenario).expect("valid");
     });
-    go(30, &mut |session| session.act(Action::Isolate(NodeId(2).into())).expect("possible"));
+    go(30, &mut |session| session.edit().act(Action::Isolate(NodeId(2).into())).expect("possible"));
     go(40, &mut |session| {
         session.seek(Time(12_000_000), u64::MAX);
-        session.fork();
-        assert!(session.undo() && session.undo());
+        session.edit().fork();
+        assert!(session.edit().undo() && session.edit().undo());
     });
     session
 }
@@ -38,10 +39,10 @@ fn changed() -> Session {
 /// Every scenario that undo leads to, and then every one that redo does.
 fn ways(mut session: Session) -> Vec<Scenario> {
     let mut ways = Vec::new();
-    while session.undo() {
+    while session.edit().undo() {
         ways.push(session.scenario().clone());
     }
-    while session.redo() {
+    while session.edit().redo() {
         ways.push(session.scenario().clone());
     }
     ways
@@ -65,10 +66,11 @@ fn what_is_stored_comes_back_with_its_undo() {
 fn only_the_nearest_steps_are_stored() {
     let mut session = Session::new(playable(7, "quorum")).expect("valid");
     for seed in 100..130 {
-        session.edit(Scenario { seed, ..session.scenario().clone() }).expect("valid");
+        let scenario = Scenario { seed, ..session.scenario().clone() };
+        session.edit().replace(scenario).expect("valid");
     }
     for _ in 0..2 {
-        session.undo();
+        session.edit().undo();
     }
     for (steps, seeds) in [(ALL, 115..=129), (3, 124..=129), (0, 127..=127)] {
         let kept = SavedSession::read(&session.save().write(steps).expect("short enough")).expect("whole");

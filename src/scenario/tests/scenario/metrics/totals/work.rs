@@ -282,10 +282,10 @@ fn wear_becomes_ordinary_steps_in_one_undo() {
     assert_eq!(with.script.len(), before.script.len() + wear.actions(&before.nodes).len());
     let mut session = Session::new(before.clone()).expect("valid");
     session.advance(ms(100), u64::MAX);
-    let added = session.add_wear(&wear).expect("it fits");
+    let added = session.edit().add_wear(&wear).expect("it fits");
     assert_eq!(added, wear.actions(&before.nodes).len());
     assert_eq!(session.scenario(), &with);
-    assert!(session.undo());
+    assert!(session.edit().undo());
     assert_eq!(session.scenario(), &before);
     let sentence = |wear: RandomFailures| before.with_wear(&wear).expect_err("it does not fit").to_string();
     let often = Reliability { mtbf: Span::from_ms(10), mttr: Span::from_ms(1) };

@@ -1,35 +1,32 @@
-//! The region of each node, for protocols that count replicas by region. The regions are encoded as integers,
-//! and appended to the protocol's own parameters. In a cluster with sites, each site is a region.
+//! The region of each node, for protocols that count replicas by region. In a cluster with sites, each site is a region.
 
-use std::rc::Rc;
+use std::sync::Arc;
 
-use netsplit_sim::ids::NodeId;
+use crate::ids::NodeId;
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Regions {
     /// The region of each node. It is empty if all nodes are in one region.
-    of: Rc<[u16]>,
+    of: Arc<[u16]>,
     /// How many replicas of each key each region has. It is empty if replicas are placed without regard to
     /// regions.
-    quotas: Rc<[u16]>,
-}
-
-/// Encodes the nodes' regions and, optionally, each region's replica count, for [`Regions::behind`]. The
-/// result is empty if there is only one region and there are no counts.
-pub fn words(regions: &[u16], quotas: &[u16]) -> Vec<u64> {
-    let is_one = regions.windows(2).all(|pair| pair[0] == pair[1]);
-    let all = regions.iter().chain(quotas).copied().map(u64::from);
-    if is_one && quotas.is_empty() { Vec::new() } else { all.collect() }
+    quotas: Arc<[u16]>,
 }
 
 impl Regions {
-    /// Decodes the regions that follow the protocol's `own` parameters.
-    pub fn behind(parameters: &[u64], own: usize, nodes: u16) -> Self {
-        let words: Vec<u16> = parameters.iter().skip(own).map(|&word| word as u16).collect();
-        match words.split_at_checked(usize::from(nodes)) {
-            Some((of, quotas)) => Self { of: of.into(), quotas: quotas.into() },
-            None => Self::default(),
+    pub fn new(of: &[u16], quotas: &[u16]) -> Self {
+        let is_one = of.windows(2).all(|pair| pair[0] == pair[1]);
+        if is_one && quotas.is_empty() {
+            Self::default()
+        } else {
+            Self { of: of.into(), quotas: quotas.into() }
         }
+    }
+
+    /// The same regions, unless they leave out some nodes of a group of this size. Then all nodes are in one region.
+    #[must_use]
+    pub fn covering(&self, nodes: u16) -> Self {
+        if self.of.len() < usize::from(nodes) { Self::default() } else { self.clone() }
     }
 
     pub fn of(&self, node: NodeId) -> u16 {
