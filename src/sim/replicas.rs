@@ -174,9 +174,10 @@ impl<M> MessageStore<M> {
 impl<P: Protocol> ReplicasOf<P> {
     /// Creates a cluster's replicas with these disks. All nodes start out down.
     pub(crate) fn new(disks: Vec<P::Disk>, group_size: u16, configuration: &Configuration) -> Self {
+        let settings = Rc::new(P::Settings::read(configuration));
         Self {
             running: vec![None; disks.len()],
-            settings: vec![Rc::new(P::Settings::read(configuration)); disks.len()],
+            settings: vec![settings; disks.len()],
             disks,
             group_size,
             before: None,
@@ -243,7 +244,7 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
                 replica.on_timer(timer, &mut context);
             }
             Task::Configure => {
-                replica.on_order(Order::Configure(&*self.settings[node.index()]), &mut context)
+                replica.on_order(Order::Configure(&*self.settings[node.index()]), &mut context);
             }
             Task::Command(index, target) => {
                 if let Some(command) = P::Command::at(index) {

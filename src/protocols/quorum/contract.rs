@@ -21,7 +21,7 @@ impl Guarantees for Settings {
     });
 
     fn contract(&self, nodes: u16) -> Contract {
-        let Settings { rules, regions } = self.fitted(nodes);
+        let Self { rules, regions } = self.fitted(nodes);
         let overlap = Overlap::of(&rules, &regions, nodes);
         let mut promises = Vec::new();
         let keeps_deletes = rules.tombstone_lifetime().is_none();
@@ -61,7 +61,7 @@ impl Guarantees for Settings {
     }
 
     fn why_not_guaranteed(&self, nodes: u16, promise: Promise) -> Option<&'static str> {
-        let Settings { rules, regions } = self.fitted(nodes);
+        let Self { rules, regions } = self.fitted(nodes);
         let overlap = Overlap::of(&rules, &regions, nodes);
         Some(match promise {
             Promise::ReadAtomic => return None,

@@ -224,7 +224,7 @@ impl<P: Portable> Handover<P> {
                 };
                 let target = target.map(|node| member(node, self.nodes, self.disk.generation));
                 self.run(None, context, |replica, inner| {
-                    replica.on_order(Order::Command(command, target), inner)
+                    replica.on_order(Order::Command(command, target), inner);
                 });
             }
         }
