@@ -161,8 +161,6 @@ pub struct ReplicaView {
     pub has_own_values: bool,
     /// Whether a step of the node's clock moves its timers. Correct protocols use a monotonic clock, so only a flaw sets this.
     pub has_wall_clock_timers: bool,
-    /// What becomes of something that a person asked of this node if it crashes now, in words.
-    pub unfinished: Option<&'static str>,
 }
 
 /// Tolerating f Byzantine nodes takes more than `factor` × f nodes.

@@ -116,6 +116,8 @@ pub(crate) trait Replicas: Any {
     fn keeps_on_disk(&self, node: NodeId, written: &Written) -> bool;
     /// Whether any running node could restore a write from its memory.
     fn has_in_memory(&self, written: &Written) -> bool;
+    /// See [`crate::protocol::Drawing::unfinished`].
+    fn unfinished(&self, node: NodeId) -> Option<&'static str>;
     fn footprint(&self) -> usize;
 }
 
@@ -405,6 +407,10 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
 
     fn has_in_memory(&self, written: &Written) -> bool {
         self.running.iter().flatten().any(|replica| replica.keeps(written, Place::Memory))
+    }
+
+    fn unfinished(&self, node: NodeId) -> Option<&'static str> {
+        self.replica(node).and_then(P::DRAWING.unfinished)
     }
 
     fn footprint(&self) -> usize {

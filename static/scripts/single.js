@@ -66,7 +66,7 @@
 
   async function unpack() {
     const { publicSite, lengths, stepsAt, digits, size, packed } = JSON.parse(document.querySelector('#files').textContent);
-    linkRoot = publicSite ?? linkRoot;
+    linkRoot = publicSite || linkRoot;
     const bytes = new Uint8Array(fromBase85(packed, digits), 0, size);
     const content = await new Response(new Response(bytes).body.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer();
     const all = withRepeats(new Uint8Array(content), stepsAt, lengths.reduce((sum, [, length]) => sum + length, 0));
@@ -166,8 +166,9 @@
   function copyPublicLinks() {
     const [own] = location.href.split(/[?#]/);
     const { clipboard } = navigator;
-    const write = clipboard?.writeText.bind(clipboard);
-    if (write) clipboard.writeText = (copied) => write(copied.replaceAll(`${own}?`, own).replaceAll(own, linkRoot));
+    if (!clipboard) return;
+    const write = clipboard.writeText.bind(clipboard);
+    clipboard.writeText = (copied) => write(copied.replaceAll(`${own}?`, own).replaceAll(own, linkRoot));
   }
 
   function show() {

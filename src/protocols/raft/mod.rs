@@ -307,8 +307,12 @@ impl Protocol for Raft {
         next_step: membership::next_step,
         ..Abilities::NONE
     };
-    const DRAWING: Drawing<Self> =
-        Drawing { inspect: Self::inspect, leaderless: diagnosis::why, ..Drawing::NONE };
+    const DRAWING: Drawing<Self> = Drawing {
+        inspect: Self::inspect,
+        leaderless: diagnosis::why,
+        unfinished: Self::unfinished_change,
+        ..Drawing::NONE
+    };
 
     fn boot(me: NodeId, nodes: u16, settings: &Settings, mut disk: Disk) -> Self {
         if disk.snapshot.members.count() == 0 {

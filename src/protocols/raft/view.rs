@@ -34,7 +34,6 @@ impl Raft {
             hears_leader: self.hears_leader,
         });
         view.has_wall_clock_timers = self.settings.flaw == Flaw::WallClockTimers;
-        view.unfinished = self.unfinished_change();
         self.machine.view(view);
     }
 

@@ -27,8 +27,6 @@ impl Sharded {
             Some(member) => member.view(view),
             None => self.show_shards(view),
         }
-        // A replica's unfinished change is a change of its members, and here only the controller makes those.
-        view.unfinished = None;
     }
 
     pub(super) fn inspect(&self, inspection: &mut Inspection) {

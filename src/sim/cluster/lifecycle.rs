@@ -29,11 +29,11 @@ impl Cluster {
 
     /// Like a crash, but it isn't recorded as the start of an outage.
     pub(super) fn stop(&mut self, id: NodeId, loses_unsynced: bool, cause: EventId) {
-        if !self.state.nodes[id.index()].runs {
+        let node = &mut self.state.nodes[id.index()];
+        if !node.runs {
             return;
         }
-        self.reasons.extend(self.state.view(id).unfinished.map(|reason| (cause, reason)));
-        let node = &mut self.state.nodes[id.index()];
+        self.reasons.extend(self.state.replicas.unfinished(id).map(|reason| (cause, reason)));
         self.state.replicas.crash(id, loses_unsynced);
         node.runs = false;
         node.paused = false;

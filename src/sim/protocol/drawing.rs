@@ -15,6 +15,8 @@ pub struct Drawing<P> {
     pub request_caption: fn(Call, &Token) -> Option<Caption>,
     /// Why no node leads. Replicas are indexed by node, and `None` while they are down or paused.
     pub leaderless: fn(&[Option<&P>], Carries<'_>) -> Option<Leaderless>,
+    /// What becomes of something that a person asked of a node if it crashes now, in words.
+    pub unfinished: fn(&P) -> Option<&'static str>,
 }
 
 /// Whether messages get from one node to another.
@@ -26,5 +28,6 @@ impl<P> Drawing<P> {
         lane: |_, _| Lane::default(),
         request_caption: |_, _| None,
         leaderless: |_, _| None,
+        unfinished: |_| None,
     };
 }

@@ -233,7 +233,7 @@ macro_rules! choices {
         impl $crate::protocol::settings::SettingValue for $type {
             fn from_value(value: u64) -> Self {
                 const ALL: &[$type] = &[$($type::$variant),+];
-                ALL[value.min(ALL.len() as u64 - 1) as usize]
+                *ALL.get(value as usize).unwrap_or(&ALL[0])
             }
 
             fn value(self) -> u64 {
