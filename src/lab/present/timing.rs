@@ -3,10 +3,10 @@
 //! Both are part of the slide's code: the start is the link's instant, and the stops are the later bookmarks. In a
 //! comparison, both runs have the start, and run A has the bookmarks.
 
+use netsplit_scenario::Session;
 use netsplit_scenario::describe::fault_spans::{FaultSpan, fault_spans, is_fault};
 use netsplit_scenario::link::{self, SharedRun};
 use netsplit_scenario::model::{Bookmark, Step, StepAction, limits};
-use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::time::Time;
 

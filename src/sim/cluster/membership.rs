@@ -225,6 +225,9 @@ impl Cluster {
         self.touch_all();
         let cause = self.record(cause, EventKind::Started { node });
         if self.state.nodes[node.index()].runs {
+            // It starts without data, but a wiped disk still has the way in which the cluster was built.
+            self.state.replicas.crash(node, false);
+            self.state.replicas.wipe(node);
             self.start(node, cause);
         }
     }
