@@ -159,8 +159,9 @@ fn every_released_drawing_still_has_its_name_and_every_style_sheet_is_used() {
 #[ignore = "slow"]
 fn the_sitemap_lists_every_page_and_each_has_its_own_description_and_preview() {
     let listed = between(&SITE["sitemap.xml"], "<loc>", "</loc>");
-    let pages: Vec<_> =
-        SITE.iter().filter_map(|(file, text)| Some((file.strip_suffix("index.html")?, text))).collect();
+    let forwards = |text: &str| text.contains(" data-home=");
+    let pages = SITE.iter().filter_map(|(file, text)| Some((file.strip_suffix("index.html")?, text)));
+    let pages: Vec<_> = pages.filter(|(_, text)| !forwards(text)).collect();
     assert_eq!(listed.len(), pages.len());
     let mut descriptions = std::collections::BTreeSet::new();
     for (path, text) in pages {

@@ -96,17 +96,19 @@ const moveFocused = (page, key) => page.evaluate(async (key) => {
 
 test('a node keeps the focus wherever the keyboard moves it', async () => {
   const page = await open(world(SYNCHRONOUS));
-  const moving = page.locator('.site.moving');
+  const hint = page.locator('#stage .map-hint', { hasText: 'moves its clients' });
   for (const name of ['n1', 'n2', 'n3']) {
     const node = page.locator(`[data-node="${name}"]`);
+    const place = () => node.locator('..').getAttribute('transform');
     await node.focus();
     for (const [key, end] of [['ArrowLeft', 'Escape'], ['ArrowUp', 'Escape'], ['ArrowDown', 'Escape'], ['ArrowRight', 'Enter']]) {
       await page.keyboard.press('Enter');
-      const start = await moving.getAttribute('transform');
+      const start = await place();
       assert.equal(await moveFocused(page, key), undefined, `${name}, ${key}`);
-      assert.notEqual(await moving.getAttribute('transform'), start);
+      assert.notEqual(await place(), start);
+      await expect(hint).toHaveCount(1);
       await page.keyboard.press(end);
-      await expect(moving).toHaveCount(0);
+      await expect(hint).toHaveCount(0);
       await expect(node).toBeFocused();
     }
   }

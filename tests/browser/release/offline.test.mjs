@@ -172,7 +172,7 @@ test('links from the one file lead to the site, and not to the disk', async () =
   const [file, root] = [pathToFileURL(join(deployed, 'netsplit.html')), process.env.SITE_URL.replace(/\/*$/, '/')];
   const page = await open(`${file}?book/1/latency/`);
   await page.locator('.copy-link').click();
-  await page.getByText('Copied').waitFor();
+  await page.getByRole('button', { name: 'Copied' }).waitFor();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), `${root}book/1/latency/`);
   await page.goto(`${file}?lab/`);
   await control(page, 'share').click();

@@ -27,7 +27,6 @@ const DISPENSABLE = {
   ':has(:target)': 'a search result opens a scene at its start, instead of at its explanation',
   ':has(image)': 'the world map is painted more often',
   ':has(.client-rows.many)': 'a phone’s map has its usual height',
-  ':has(.old-revision)': 'the notice takes its room from a phone’s map',
   ':has(.many-sites:not(.with-tiles))': 'the buttons lie over the corner of a crowded map',
   ':has([data-control=], [data-control=], [data-control=], [data-control=])': 'a notice’s offer stays beside its text',
   ':has(.scene-column)': 'a selected shop has a menu button',

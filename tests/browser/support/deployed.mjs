@@ -18,10 +18,11 @@ export const READY = { scene: '#front :is(.stage:not(.wide, .tall), .sd-view .sd
 /** @param {string} path such as `book/1/` */
 export const readPage = (path) => readFileSync(join(deployed, path, 'index.html'), 'utf8');
 
-/** The paths of the deployed pages that are folders, such as `book/1/`. */
+/** The paths of the deployed pages that are folders, such as `book/1/`, except those that only forward. */
 export const pages = () => readdirSync(deployed, { recursive: true, encoding: 'utf8' })
   .filter((file) => basename(file) === 'index.html')
   .map((file) => file.slice(0, -'index.html'.length))
+  .filter((path) => !readPage(path).includes(' data-home='))
   .sort();
 
 /**
