@@ -112,7 +112,7 @@ impl Deref for RecordedSurvey {
     }
 }
 
-/// The facts about a cluster that its replicas can't know, for [`crate::protocol::Protocol::survey`].
+/// The facts about a cluster that its replicas can't know, for [`crate::protocol::Host::survey`].
 pub struct Surroundings<'a> {
     pub now: Time,
     /// The only node that has changed since the last survey. `None` at the start and after an action.

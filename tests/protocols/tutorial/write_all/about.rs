@@ -1,3 +1,5 @@
+//! The name and the timers of write-all replication.
+
 use netsplit_protocols::prelude::*;
 
 pub(super) const NAME: Name = Name {

@@ -1,3 +1,5 @@
+//! The guarantees of write-all replication, and the faults that they survive.
+
 use netsplit_protocols::prelude::*;
 
 impl Guarantees for super::Settings {

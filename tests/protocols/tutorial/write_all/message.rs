@@ -1,3 +1,5 @@
+//! The messages of write-all replication.
+
 use netsplit_protocols::prelude::*;
 
 kinds! {

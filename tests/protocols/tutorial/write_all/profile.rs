@@ -1,3 +1,5 @@
+//! How the lab presents write-all replication.
+
 use netsplit_protocols::profile::{Coordinator, Preset, Profile};
 
 pub(crate) static PROFILE: Profile = Profile {

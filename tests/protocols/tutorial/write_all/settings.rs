@@ -1,3 +1,5 @@
+//! The settings of write-all replication.
+
 netsplit_sim::settings! {
     pub(crate) struct Settings {
         /// How long the primary waits for a backup before it sends a write again.
