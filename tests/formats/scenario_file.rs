@@ -36,8 +36,8 @@ const COMMON_FIELDS: &[(&str, &str)] = &[
 const WORDS: &[(&str, &str, &str)] = &[
     ("version", "The version of this format.", "1"),
     ("revision", "The [revision](#revisions) that the scenario was written for.", "the newest"),
-    ("title", "A short title, shown in lists and links.", ""),
-    ("note", "A description for whoever opens the run.", ""),
+    ("title", "A title of at most 120 characters, shown in lists and links.", ""),
+    ("note", "A description for whoever opens the run, of at most 4,000 characters.", ""),
     ("seed", "The random seed. A different seed gives a different run.", "1"),
     ("keys", "How many keys the clients use, starting at `k1`.", "1"),
     (

@@ -125,6 +125,9 @@ fn convert(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Built, Ve
     check.characters("note", &scenario.note, limits::NOTE);
     check.integer("seed", scenario.seed, 0, limits::WHOLE);
     check.integer("keys", u64::from(scenario.keys), 1, u64::from(limits::KEYS));
+    if let Some(seat) = scenario.seat {
+        check.integer("seat", seat.0.wrapping_add(1).into(), 1, limits::KEYS.into());
+    }
     check.quality("network", &Overrides::full(&scenario.network));
     names(&mut check, scenario);
     sites(&mut check, scenario);

@@ -273,14 +273,14 @@ impl<'a> Fields<'a> {
         self.require_value(name, texts::A_NUMBER, number).unwrap_or_default()
     }
 
-    /// The bounds only appear in the message.
     pub fn integer<T: TryFrom<i128>>(
         &mut self,
         name: &'static str,
         bounds: RangeInclusive<i64>,
     ) -> Option<T> {
-        let (least, most) = bounds.into_inner();
-        self.value(name, &texts::whole_between(least, most), whole)
+        self.value(name, &texts::whole_between(bounds.start(), bounds.end()), |value| {
+            whole(value).filter(|number| bounds.contains(number)).and_then(|_| whole(value))
+        })
     }
 
     pub fn require_integer<T: TryFrom<i128> + Default>(&mut self, name: &'static str, what: &str) -> T {

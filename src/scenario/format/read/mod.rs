@@ -65,7 +65,10 @@ fn read(reader: &Reader, tree: &Tree) -> Scenario {
         script: list(&mut fields, "script", limits::STEPS, |fields| step::step(fields, &names)),
         bookmarks: list(&mut fields, "bookmarks", limits::BOOKMARKS, bookmark),
         locked: locked(&mut fields),
-        seat: fields.integer("seat", 1..=limits::KEYS.into()).map(|seat: u32| Key(seat - 1)),
+        // Its range is checked after the upgrade, because an older link may have any seat.
+        seat: fields
+            .value("seat", &texts::whole_between(1, limits::KEYS), whole)
+            .map(|seat: u32| Key(seat.wrapping_sub(1))),
     };
     fields.finish();
     upgrade(&mut scenario, revision.unwrap_or(REVISION));
@@ -226,7 +229,7 @@ fn bookmark(fields: &mut Fields<'_>) -> Bookmark {
 }
 
 fn block(fields: &mut Fields<'_>, names: &Names) -> Block {
-    let first: u32 = fields.require_integer("first", texts::FIRST_KEY);
+    let first: u32 = fields.require_integer("first", &texts::first_key(limits::KEYS));
     Block { first: first.wrapping_sub(1), owners: owners(fields, names) }
 }
 

@@ -73,13 +73,13 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         |fields: &mut Fields<'_>| require_named(fields, "client", names, texts::A_CLIENT, Endpoint::client);
     let endpoint =
         |fields: &mut Fields<'_>, name| require_named(fields, name, names, texts::AN_ENDPOINT, Some);
-    // Files count keys from 1. Key 0 maps to a key that no scenario has, so it is rejected later.
     let numbered_key = |fields: &mut Fields<'_>| {
         let key = fields.integer::<u32>("key", 1..=limits::KEYS.into());
-        Key(key.map_or(0, |key| key.wrapping_sub(1)))
+        Key(key.map_or(0, |key| key - 1))
     };
+    // Files count keys from 1. Key 0 maps to a key that no scenario has, so it is rejected later.
     let need_key = |fields: &mut Fields<'_>, name| {
-        Key(fields.require_integer::<u32>(name, texts::A_KEY).wrapping_sub(1))
+        Key(fields.require_integer::<u32>(name, &texts::a_key(limits::KEYS)).wrapping_sub(1))
     };
     let any = 1..=limits::VALUE as i64;
     let value = |fields: &mut Fields<'_>, name| fields.integer(name, any.clone()).map_or(Value::FRESH, Value);
@@ -123,11 +123,14 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         "resume" => node(fields).map(Action::Resume),
         "slow" => {
             let node = node(fields);
-            let times = fields.require_integer("times", texts::SLOWNESS);
+            let times = fields.require_integer("times", &texts::slowness(limits::SLOW));
             node.map(|node| Action::Slow(node, times))
         }
         "slow-disk" => {
-            let (node, delay) = (node(fields), fields.require_value("delay_ms", texts::DISK_DELAY, span));
+            let (node, delay) = (
+                node(fields),
+                fields.require_value("delay_ms", &texts::disk_delay(limits::DELAY.as_ms()), span),
+            );
             node.zip(delay).map(|(node, delay)| Action::SlowDisk(node, delay))
         }
         "clock" => {
@@ -145,7 +148,7 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         }
         "delay-message" => {
             let address = message_address(fields, names);
-            let delay = fields.require_value("delay_ms", texts::MESSAGE_DELAY, span);
+            let delay = fields.require_value("delay_ms", &texts::message_delay(limits::DELAY.as_ms()), span);
             return Some(address?(MessageEdit::Delay(delay?)));
         }
         "drop-message" if has_address(fields) => {
@@ -156,7 +159,10 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         }
         "set-timeout" => {
             let (node, timer) = (node(fields), fields.require_text("timer", texts::A_TIMER));
-            let (nth, after) = (ordinal(fields), fields.require_value("after_ms", texts::TIMEOUT, span));
+            let (nth, after) = (
+                ordinal(fields),
+                fields.require_value("after_ms", &texts::timeout(limits::DELAY.as_ms()), span),
+            );
             return Some(StepAction::SetTimeout { node: node?, timer, nth, after: after? });
         }
         "drop-message" => Some(Action::DropMessage(numbered(fields))),
@@ -203,18 +209,18 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         }),
         "add" => of_client(fields, &|fields| Call::Add {
             key: key(fields),
-            amount: fields.require_integer("amount", texts::AMOUNT),
+            amount: fields.require_integer("amount", &texts::amount(limits::AMOUNT)),
         }),
         "insert" => {
             of_client(fields, &|fields| Call::Insert { key: key(fields), value: value(fields, "value") })
         }
         "remove" => of_client(fields, &|fields| Call::Remove {
             key: key(fields),
-            value: Value(fields.require_integer("value", texts::ELEMENT)),
+            value: Value(fields.require_integer("value", &texts::element(limits::VALUE))),
         }),
         "scan" => asks(fields, &|fields| Many::Scan {
             from: numbered_key(fields),
-            count: fields.require_integer("count", texts::KEY_COUNT),
+            count: fields.require_integer("count", &texts::key_count(limits::KEYS)),
         }),
         "query-all" => asks(fields, &|_| Many::All),
         "pair" => asks(fields, &|fields| Many::Pair {

@@ -455,11 +455,19 @@ fn faults_by_hand_are_read_and_complained_about() {
         ),
         (
             "action = \"slow\"; node = \"n1\"",
-            "line 11: script[1].times: missing; expected how many times slower the node gets (1 for normal speed)",
+            "line 11: script[1].times: missing; expected how many times slower the node gets (1 for normal speed, at most 1000)",
         ),
         (
             "action = \"slow\"; node = \"n1\"; times = -1",
-            "line 15: script[1].times: expected how many times slower the node gets (1 for normal speed), but found -1",
+            "line 15: script[1].times: expected how many times slower the node gets (1 for normal speed, at most 1000), but found -1",
+        ),
+        (
+            "action = \"slow\"; node = \"n1\"; times = 5e12",
+            "line 15: script[1].times: expected how many times slower the node gets (1 for normal speed, at most 1000), but found 5000000000000",
+        ),
+        (
+            "action = \"write\"; client = \"c1\"; value = 0",
+            "line 15: script[1].value: expected a whole number from 1 to 4503599627370495, but found 0",
         ),
         (
             "action = \"clock\"; node = \"n1\"; drift_ppm = 500001",
@@ -491,11 +499,11 @@ fn faults_by_hand_are_read_and_complained_about() {
         ),
         (
             "action = \"add\"; client = \"c1\"",
-            "line 11: script[1].amount: missing; expected a whole number (negative to subtract)",
+            "line 11: script[1].amount: missing; expected a whole number from -1000000 to 1000000 (negative to subtract)",
         ),
         (
             "action = \"remove\"; client = \"c1\"",
-            "line 11: script[1].value: missing; expected the element to remove (a whole number)",
+            "line 11: script[1].value: missing; expected the element to remove (a whole number from 1 to 4503599627370495)",
         ),
         (
             "action = \"remove\"; client = \"c1\"; value = 4503599627370496",
@@ -503,7 +511,7 @@ fn faults_by_hand_are_read_and_complained_about() {
         ),
         (
             "action = \"insert\"; client = \"c1\"; value = 4503599627370496",
-            "line 15: script[1].value: expected a whole number from 1000001 to 4503599627370495, but found 4503599627370496",
+            "line 15: script[1].value: expected a whole number from 1 to 4503599627370495, but found 4503599627370496",
         ),
         (
             "action = \"wipe\"; node = \"c1\"",

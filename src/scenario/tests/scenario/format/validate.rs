@@ -71,3 +71,15 @@ fn everything_has_a_bound() {
     let scenario = Scenario { script: vec![step; 2_001], ..base };
     assert_eq!(sentences(&scenario), ["script: expected at most 2000, but found 2001"]);
 }
+
+#[test]
+fn a_seat_is_one_of_the_thousand_keys() {
+    let parse = |seat: u32| {
+        text::parse(&format!("seat = {seat}\nprotocol = {{ name = 'raft' }}\nnodes = [{{ name = 'shop' }}]"))
+    };
+    assert!(parse(1).is_ok() && parse(1_000).is_ok());
+    for seat in [0, 1_001, 70_000] {
+        let sentence = format!("line 1: seat: expected a whole number from 1 to 1000, but found {seat}");
+        assert_eq!(parse(seat).expect_err("it is out of range")[0].to_string(), sentence);
+    }
+}
