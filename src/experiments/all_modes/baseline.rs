@@ -66,6 +66,8 @@ pub(super) fn split(original: &Scenario, notes: &mut Vec<String>) -> (Scenario, 
             .into_iter()
             .map(|action| Step { at: WINDOW.from, action }),
     );
+    let without_work = faults.iter().find_map(|step| base.slowed_node_without_work(&step.action));
+    notes.extend(without_work.map(|node| texts::skips_slowdown(&base.nodes[node.index()].name)));
     notes.extend(skips_steps.then(|| texts::SKIPS_STEPS.to_owned()));
     ensure_load(&mut base, notes);
     fit_clients(&mut base, notes);

@@ -49,6 +49,7 @@ texts! {
     overloaded(node) = "{node} is overloaded";
     TOO_SLOW = "they take over a second";
     guarantee_ends(mode) = "The guarantee of {mode} doesn’t cover this run’s faults, commands or clocks.";
+    skips_slowdown(node) = "The slowdown of {node} is skipped, because it has no service time or flush time to multiply.";
     SKIPS_STEPS = "Scripted requests and changes to messages or timers are left out.";
     adds_load(rate) = "This run has no load, so each client sends {rate} requests per second, half of them writes.";
     more_replicas(count) = "Each shard gets {count} replicas, so that all modes have the same number.";

@@ -3,6 +3,7 @@
 use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::faults::edit::Messages;
+use netsplit_texts::capitalised;
 
 use super::clock::SEEK;
 use super::locks::lock_of;
@@ -74,9 +75,20 @@ impl Workspace {
         let is_a_reader = self.runs[side].is_from_scene() && !self.page.shows_all_controls();
         self.clock.playing |= is_done && is_a_reader && matches!(action, Action::Operate(..));
         if is_done {
+            self.report_skipped_step(side);
             self.resume_after_gesture();
         }
         is_done
+    }
+
+    /// Says why the step at the playhead was skipped, if it was, because the map shows no change.
+    fn report_skipped_step(&mut self, side: Side) {
+        let (run, now) = (&self.runs[side], self.runs[side].session.now());
+        let played = run.session.scenario().script.partition_point(|step| step.at <= now);
+        if let Some(step) = run.session.skipped_steps().find(|step| step + 1 == played) {
+            let text = capitalised(&run.session.describe_step_with(step, &run.map_names()));
+            self.out.notify(Tone::Plain, format!("{text}."));
+        }
     }
 
     /// Records a move as part of the current undo group. `is_first` is true for the first move of a gesture.

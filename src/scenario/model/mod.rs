@@ -17,7 +17,7 @@ mod step;
 use std::collections::BTreeMap;
 
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::{Endpoint, Key};
+use netsplit_sim::ids::{Endpoint, Key, NodeId};
 use netsplit_sim::protocol::{Parameter, Range};
 use netsplit_sim::random::Jitter;
 use netsplit_sim::setup::{LinkQuality, Position};
@@ -222,6 +222,13 @@ impl Scenario {
                 )
             )
         })
+    }
+
+    /// The node that a `slow` step names, if it has no service time or flush time for the step to multiply. The delay of a
+    /// slow disk doesn't count, because it is added afterwards.
+    pub fn slowed_node_without_work(&self, step: &StepAction) -> Option<NodeId> {
+        let StepAction::Do(Action::Slow(node, _)) = *step else { return None };
+        (!self.nodes.get(node.index())?.takes_time()).then_some(node)
     }
 
     /// Whether a node, a client or a site has this name.

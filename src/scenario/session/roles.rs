@@ -1,4 +1,4 @@
-//! Finds the nodes that a step's roles stand for, when the step's time comes.
+//! Finds the nodes that a step's roles stand for, when the step's time comes, and skips a step that can't be applied.
 //!
 //! The result depends only on the run so far, so every replay finds the same nodes. The scenario keeps the roles, and the
 //! built script has the real actions of the steps that were applied.
@@ -17,7 +17,7 @@ use crate::build::validate::Validator;
 use crate::describe::Skipped;
 use crate::model::{Role, StepAction};
 
-/// An applied step that names a role.
+/// An applied step that names a role, or that was skipped.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Resolved {
     /// The step's index in the script.
@@ -48,15 +48,16 @@ impl Resolved {
 }
 
 impl Runner {
-    /// Converts the next step again, if it names a role. Later steps need that too, because they may modify a link or
-    /// a parameter that such a step has set.
+    /// Converts the next step again, if it names a role or has to be skipped. Later steps need that too, because they may
+    /// modify a link or a parameter that such a step has set.
     pub(super) fn resolve_next(&mut self) {
         let (done, rest) = self.built.script.split_at(self.applied);
         let Some(&TimedAction { at, step, .. }) = rest.first() else { return };
         let written = &self.scenario.script[step].action;
         let roles = written.roles();
         let has_begun = done.last().is_some_and(|last| last.step == step);
-        if has_begun || roles.is_empty() && self.resolved.is_empty() {
+        let is_plain = roles.is_empty() && self.scenario.slowed_node_without_work(written).is_none();
+        if has_begun || is_plain && self.resolved.is_empty() {
             return;
         }
         let leader = roles.contains(&Role::Leader).then(|| {
@@ -69,6 +70,8 @@ impl Runner {
         let mut actions = vec![Action::Skip];
         if let Some(role) = roles.iter().find(|role| resolved.node_of(**role).is_none()) {
             resolved.skipped = Some(Skipped::NoNode(*role));
+        } else if let Some(node) = self.scenario.slowed_node_without_work(&resolved.played(written)) {
+            resolved.skipped = Some(Skipped::NoWork(node));
         } else {
             let mut check = Validator::new(self.built.names.clone());
             let (about, keys) = (&self.built.about, self.scenario.keys);
@@ -83,7 +86,7 @@ impl Runner {
         }
         let old = self.applied..self.applied + rest.partition_point(|timed| timed.step == step);
         self.built.script.splice(old, actions.into_iter().map(|action| TimedAction { at, step, action }));
-        if !roles.is_empty() {
+        if !is_plain {
             self.resolved.push(resolved);
         }
     }

@@ -30,7 +30,7 @@ pub struct Runner {
     pub(crate) script_state: ScriptState,
     /// The state before each change of the sharding, and how many actions were applied by then.
     pub(crate) resharded: Vec<(usize, BeforeChange)>,
-    /// The applied steps that name a role, in order.
+    /// The applied steps that name a role or were skipped, in order.
     pub(crate) resolved: Vec<Resolved>,
 }
 

@@ -87,7 +87,7 @@ test('on a phone, the More menu has the manual, the load and Reset', async () =>
 });
 
 test('a button ends a pause, and a long list of steps unfolds and is replayed', async () => {
-  const slowdowns = Array.from({ length: 18 }, (_, n) => `{ at_ms = ${3000 + n}, action = "slow", node = "n2", times = ${18 - n} }`);
+  const slowdowns = Array.from({ length: 18 }, (_, n) => `{ at_ms = ${3000 + n}, action = "slow-disk", node = "n2", delay_ms = ${17 - n} }`);
   const page = await open(cities('name = "quorum"', `${slowdowns.join(', ')}, { at = "4s", action = "pause", node = "n3" }`));
   await page.getByRole('button', { name: 'Resume Tokyo', exact: true }).click();
   await control(page, 'end-faults').waitFor({ state: 'detached' });

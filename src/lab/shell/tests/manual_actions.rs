@@ -173,6 +173,17 @@ fn a_disk_is_slowed_and_restored_from_the_menu() {
 }
 
 #[test]
+fn slowing_a_node_whose_work_takes_no_time_is_skipped_with_the_reason() {
+    let mut lab = lab();
+    assert!(lab.load(netsplit_scenario::Scenario::default()));
+    lab.open_menu(Target::Endpoint(n(2)));
+    press_item(&mut lab, "slow", 0);
+    let notice = "Skipped “Slow n2”, because n2 has no service time or flush time to multiply.";
+    assert_eq!(lab.workspace.out.notices().last().map(|notice| &*notice.text), Some(notice));
+    assert!(lab.run(Side::A).frame.nodes[1].slow == 1 && lab.run(Side::A).bands().is_empty());
+}
+
+#[test]
 fn a_nodes_clock_speed_and_byzantine_faults_are_set_from_its_menu() {
     let mut lab = lab();
     let mut set = |control: &str, value: f64| {

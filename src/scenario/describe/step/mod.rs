@@ -52,12 +52,14 @@ pub(crate) fn waiting_command(
     Some(if is_paused { texts::while_paused(given) } else { given })
 }
 
-/// Why a step that names a role couldn't be applied.
+/// Why a step couldn't be applied.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Skipped {
     NoNode(Role),
     /// The role stood for a node that the step also names otherwise, such as the other end of a link.
     NamedTwice(NodeId),
+    /// The step changes the speed of a node whose work takes no time.
+    NoWork(NodeId),
 }
 
 /// Such as `skipped “Crash the leader”, because there was no leader`.
@@ -73,6 +75,7 @@ pub(crate) fn skipped_step(
         Skipped::NoNode(Role::Leader) => texts::no_leader(label),
         Skipped::NoNode(Role::OldLeader) => texts::no_old_leader(label),
         Skipped::NamedTwice(node) => texts::named_twice(label, names.node(node)),
+        Skipped::NoWork(node) => texts::no_work(label, names.node(node)),
     }
 }
 

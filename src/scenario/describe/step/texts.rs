@@ -77,7 +77,7 @@ texts! {
     without_effect(step) = "{step}, which changed nothing";
 }
 
-// Steps that name a role.
+// Steps that name a role, and skipped steps.
 texts! {
     THE_LEADER = "the leader";
     THE_OLD_LEADER = "the old leader";
@@ -86,6 +86,7 @@ texts! {
     no_leader(step) = "skipped “{step}”, because there was no leader";
     no_old_leader(step) = "skipped “{step}”, because no earlier step had found a leader";
     named_twice(step, node) = "skipped “{step}”, because it would name {node} twice";
+    no_work(step, node) = "skipped “{step}”, because {node} has no service time or flush time to multiply";
 }
 
 /// Labels on a time axis. Where there is little room, only the first word is shown.

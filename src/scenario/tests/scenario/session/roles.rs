@@ -137,12 +137,12 @@ fn a_step_whose_node_is_unknown_is_skipped_and_says_why() {
 fn of_two_leaders_the_newer_term_wins_and_otherwise_the_first_node() {
     let script = r#"{ at = "1s", action = "partition", groups = [["leader"], ["n1", "n2", "n3"]] },
         { at = "2s", action = "command", command = "force", node = "n2" },
-        { at = "3s", action = "slow", node = "leader", times = 2 }"#;
+        { at = "3s", action = "pause", node = "leader" }"#;
     for (epochs, leader) in [("on", "n2"), ("off", "n1")] {
         let session = played(scenario(&format!("{PRIMARY}, epochs = \"{epochs}\""), script), 3_000);
         assert_eq!(frame(&session).nodes.iter().filter(|node| node.replica.leads).count(), 2);
         assert_eq!(session.describe_step(0), "partitioned the network: leader n1 | n2, n3");
-        assert_eq!(session.describe_step(2), format!("made leader {leader} 2 times slower"));
+        assert_eq!(session.describe_step(2), format!("paused leader {leader}"));
     }
 }
 
@@ -201,4 +201,24 @@ fn a_slow_disk_delays_writes_until_it_is_restored() {
     assert!((value("write.p50_ms", 1_000) - normal - 40.0).abs() < 1e-6);
     assert_eq!((value("read.p50_ms", 1_000), value("write.p50_ms", 2_000)), (normal, normal));
     assert!(value("utilisation.n1", 1_000) > 0.0);
+}
+
+#[test]
+fn a_slowdown_is_skipped_if_the_node_has_no_time_to_multiply() {
+    let script = r#"{ at = "1s", action = "slow-disk", node = "n1", delay = "5ms" },
+        { at = "1s", action = "slow", node = "leader", times = 3 },
+        { at = "2s", action = "slow", node = "n2", times = 4 },
+        { at = "2s", action = "slow", node = "n3", times = 5 }"#;
+    let mut scenario = scenario(PRIMARY, script);
+    scenario.nodes[1].fsync = Span::from_ms(1);
+    let mut session = played(scenario, 3_000);
+    let reason = "has no service time or flush time to multiply";
+    assert_eq!(session.describe_step(1), format!("skipped “Slow the leader”, because n1 {reason}"));
+    assert_eq!(session.describe_step(2), "made n2 4 times slower");
+    assert_eq!(session.describe_step(3), format!("skipped “Slow n3”, because n3 {reason}"));
+    for (ms, skipped) in [(3_000, &[1, 3][..]), (500, &[]), (2_500, &[1, 3])] {
+        session.seek(at(ms), u64::MAX);
+        assert_eq!(session.skipped_steps().collect::<Vec<_>>(), skipped);
+    }
+    assert_eq!(frame(&session).nodes.iter().map(|node| node.slow).collect::<Vec<_>>(), [1, 4, 1]);
 }

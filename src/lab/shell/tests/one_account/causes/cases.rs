@@ -86,7 +86,7 @@ fn the_story_of_a_loss_starts_at_the_isolation_that_caused_it() {
 #[test]
 fn a_story_reaches_back_to_a_fault_that_was_repaired_long_ago() {
     let file = r#"protocol = { name = "quorum", r = 1, w = 1 }
-        nodes = [{ name = "n1" }, { name = "n2", x_km = 500 }, { name = "n3", y_km = 500 }]
+        nodes = [{ name = "n1" }, { name = "n2", x_km = 500, service_ms = 0.1 }, { name = "n3", y_km = 500 }]
         clients = [{ name = "c1", home = "n1", pace = { kind = "silent" } }, { name = "c3", home = "n3", y_km = 500, pace = { kind = "silent" } }]
         script = [
           { at = "1s", action = "isolate", site = "n3" },
