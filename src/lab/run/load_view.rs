@@ -58,14 +58,14 @@ impl Run {
 
     pub(super) fn update_load(&mut self) {
         let length = self.scaled(load::WINDOW).max(SHORTEST_WINDOW);
-        self.load.update(&self.session, &self.frame, length);
+        self.load.update(&mut self.session, &self.frame, length);
         let paces = self.paces_before(self.session.now() + Span(1));
         // The addend makes up for rounding, when a rate is divided among the clients.
         self.load_view.is_heavy = paces.iter().filter_map(|pace| pace.rate()).sum::<f64>() > HEAVY + 0.5;
         let (view, now) = (&mut self.load_view, self.session.now());
         if view.busy_since.is_none_or(|at| at > now) {
             let unsearched = Window { from: view.searched_until, to: now };
-            view.busy_since = load::first_busy(&self.session, unsearched, length, SHORTEST_WINDOW);
+            view.busy_since = load::first_busy(&mut self.session, unsearched, length, SHORTEST_WINDOW);
             view.searched_until = now;
         }
         self.find_bottleneck();

@@ -4,8 +4,9 @@ use netsplit_checkers::linearizability::Point;
 use netsplit_checkers::milestones::{self, Milestones};
 use netsplit_checkers::{Live, Replicas, Verdict, Witness};
 use netsplit_sim::frame::Frame;
+use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Promise;
-use netsplit_sim::time::Time;
+use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{EventKind, Trace};
 
 use super::quiescence::is_quiescent;
@@ -104,6 +105,16 @@ impl PlayedRun {
         self.measured.metrics.no_registers_since = self.no_registers_since();
         self.measured.metrics.observe_operations(&self.runner.cluster, &self.runner.built.script);
         meters::requests(self.runner.cluster.history(), self.measured.metrics.points(), window)
+    }
+
+    /// Each node's utilisation in a window, or in the part of it that hasn't been thinned. This is much cheaper than
+    /// [`Self::metrics`].
+    pub fn utilisation(&mut self, window: Window) -> Vec<f64> {
+        let (cluster, load) = (&self.runner.cluster, &mut self.measured.metrics.load);
+        load.queueing.observe(cluster.activity(), cluster.extent().steps);
+        let from = load.thinned.map_or(window.from, |thinned| window.from.max(thinned + Span(1)));
+        let of = |node| load.queueing.node(node)?.between(from, window.to, cluster.now()).utilisation;
+        (0..).map(NodeId).take(self.runner.scenario.nodes.len()).map(|node| of(node).unwrap_or(0.0)).collect()
     }
 
     /// The metrics of the lab's meters, followed by those of [`Metrics::window`].

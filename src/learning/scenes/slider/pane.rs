@@ -54,7 +54,7 @@ impl Pane {
         self.session.frame(&mut self.frame);
         self.work.update(&self.session);
         if let Some(shards) = &mut self.shards {
-            shards.update(&self.session, &self.frame);
+            shards.update(&mut self.session, &self.frame);
         }
     }
 

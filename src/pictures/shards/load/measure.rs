@@ -5,25 +5,18 @@ use netsplit_scenario::Session;
 use netsplit_scenario::metrics::meters::{Window, is_served};
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::collections::ordered::OrderedSet;
-use netsplit_sim::frame::{Frame, Status};
+use netsplit_sim::frame::Frame;
 use netsplit_sim::history::CallKind;
-use netsplit_sim::observe::activity::ActivityKind;
-use netsplit_sim::time::{Span, Time};
+use netsplit_sim::time::Span;
 use netsplit_sim::trace::{DropCause, Event, EventKind};
 
 use super::NodeLoad;
 
-pub(super) fn nodes(session: &Session, frame: &Frame, window: Window) -> Vec<NodeLoad> {
+pub(super) fn nodes(session: &mut Session, frame: &Frame, window: Window) -> Vec<NodeLoad> {
+    let busy = busy(session, window);
     let (cluster, length) = (session.cluster(), window.to.since(window.from).0.max(1) as f64);
     let mut nodes = Vec::new();
-    let work = work(cluster, frame.nodes.len(), window);
-    for ((node, setup), work) in frame.nodes.iter().zip(&session.setup().nodes).zip(work) {
-        let busy = if work.has_steps {
-            work.fraction(window, f64::from(setup.workers))
-        } else {
-            // One message can take longer than the whole window.
-            f64::from(u8::from(node.status == Status::Up && node.queue > 1 && window.to > Time::ZERO))
-        };
+    for ((node, setup), busy) in frame.nodes.iter().zip(&session.setup().nodes).zip(busy) {
         nodes.push(NodeLoad {
             busy: (setup.takes_time() || node.disk_delay > Span::ZERO).then_some(busy),
             queue_limit: (setup.queue > 0).then_some(setup.queue as usize),
@@ -40,14 +33,11 @@ pub(super) fn nodes(session: &Session, frame: &Frame, window: Window) -> Vec<Nod
     nodes
 }
 
-/// The fraction of its capacity that the busiest node used. It needs no frame, so the window may be long past.
-pub(super) fn busiest(session: &Session, window: Window) -> f64 {
-    let nodes = &session.setup().nodes;
-    let all = work(session.cluster(), nodes.len(), window);
-    all.iter()
-        .zip(nodes)
-        .map(|(work, setup)| work.fraction(window, f64::from(setup.workers)))
-        .fold(0.0, f64::max)
+/// The fraction of its capacity that each node used, rounded to a whole percent. It needs no frame, so the window may be
+/// long past.
+pub(super) fn busy(session: &mut Session, window: Window) -> Vec<f64> {
+    let rounded = |fraction: f64| libm::round(100.0 * fraction.min(1.0)) / 100.0;
+    session.utilisation(window).into_iter().map(rounded).collect()
 }
 
 pub(super) fn events(cluster: &Cluster, window: Window) -> impl Iterator<Item = &Event> {
@@ -119,51 +109,4 @@ fn count_query_parts(session: &Session, window: Window, nodes: &mut [NodeLoad]) 
             }
         }
     }
-}
-
-#[derive(Clone, Copy, Default)]
-struct Work {
-    /// The time that its workers and its disk were in use, added up.
-    done_ns: u64,
-    in_progress: u64,
-    /// `done_ns` is complete up to here, counted from the start of the window.
-    until_ns: u64,
-    has_steps: bool,
-}
-
-impl Work {
-    /// The fraction of the node's capacity that this work used, rounded to a whole percent.
-    fn fraction(&self, window: Window, workers: f64) -> f64 {
-        let length = window.to.since(window.from).0.max(1) as f64;
-        libm::round(100.0 * (self.done_ns as f64 / length / workers).min(1.0)) / 100.0
-    }
-
-    fn advance(&mut self, to_ns: u64) {
-        self.done_ns += self.in_progress * (to_ns - self.until_ns);
-        self.until_ns = to_ns;
-    }
-}
-
-fn work(cluster: &Cluster, nodes: usize, window: Window) -> Vec<Work> {
-    let (mut all, steps) = (vec![Work::default(); nodes], &cluster.activity().nodes);
-    let later = steps.since(steps.partition_point(|step| step.at < window.from));
-    for step in later.iter().take_while(|step| step.at < window.to) {
-        let Some(work) = all.get_mut(step.node.index()) else { continue };
-        work.advance(step.at.since(window.from).0);
-        work.has_steps |= step.what != ActivityKind::Came;
-        match step.what {
-            ActivityKind::Came => {}
-            ActivityKind::Began | ActivityKind::Flushing => work.in_progress += 1,
-            // This work began before the window.
-            ActivityKind::Served { .. } | ActivityKind::Flushed if work.in_progress == 0 => {
-                work.done_ns += work.until_ns;
-            }
-            ActivityKind::Served { .. } | ActivityKind::Flushed => work.in_progress -= 1,
-            ActivityKind::Stopped | ActivityKind::Crashed => work.in_progress = 0,
-        }
-    }
-    for work in &mut all {
-        work.advance(window.to.since(window.from).0);
-    }
-    all
 }

@@ -142,7 +142,7 @@ pub struct Load {
 }
 
 impl Load {
-    pub fn of(session: &Session, frame: &Frame) -> Self {
+    pub fn of(session: &mut Session, frame: &Frame) -> Self {
         let mut load = Self::default();
         load.update(session, frame, WINDOW);
         load.find_bottleneck(session, frame);
@@ -151,7 +151,7 @@ impl Load {
 
     /// Cheap enough for every frame, because it measures only a few times in each `length`. If the run's past changes, start
     /// again from the default. Call [`Self::find_bottleneck`] afterwards.
-    pub fn update(&mut self, session: &Session, frame: &Frame, length: Span) {
+    pub fn update(&mut self, session: &mut Session, frame: &Frame, length: Span) {
         let window = window(session, frame.now, length);
         let is_new = window != self.window || self.nodes.len() != frame.nodes.len();
         if is_new {
@@ -189,7 +189,7 @@ impl Load {
 
 /// The time of the first measurement after a period's start at which a node is busy. Unlike [`Load::update`], it skips no
 /// measurement between two frames. A window that is shorter than `shortest` doesn't count.
-pub fn first_busy(session: &Session, period: Window, length: Span, shortest: Span) -> Option<Time> {
+pub fn first_busy(session: &mut Session, period: Window, length: Span, shortest: Span) -> Option<Time> {
     let (interval, nodes) = (interval(length), &session.setup().nodes);
     let slows_disk = |step: &Step| matches!(step.action, StepAction::Do(Action::SlowDisk(..)));
     let (first, last) = (period.from.0 / interval + 1, period.to.0 / interval);
@@ -200,7 +200,8 @@ pub fn first_busy(session: &Session, period: Window, length: Span, shortest: Spa
     }
     (first..=last).map(|count| Time(count * interval)).find(|at| {
         let window = window(session, *at, length);
-        window.to.since(window.from) >= shortest && measure::busiest(session, window) >= HIGH
+        window.to.since(window.from) >= shortest
+            && measure::busy(session, window).iter().any(|busy| *busy >= HIGH)
     })
 }
 

@@ -109,14 +109,14 @@ impl ShardsPicture {
         }
     }
 
-    pub(super) fn update(&mut self, session: &Session, frame: &Frame) {
+    pub(super) fn update(&mut self, session: &mut Session, frame: &Frame) {
         let Some(shards) = Shards::of(frame, Pointed::default()) else { return };
         if self.nodes.is_empty() {
             self.read_setup(session, frame);
         }
-        let history = session.cluster().history();
         self.frame.clone_from(frame);
         self.load.update(session, frame, load::WINDOW);
+        let history = session.cluster().history();
         self.moves.follow(session, &shards);
         self.demand = self.options.shows_demand.then(|| Demand::steady(history, shards.map, frame.now));
         if self.options.shows_scan {

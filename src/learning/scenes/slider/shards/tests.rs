@@ -29,7 +29,7 @@ fn watch(file: &str, look: &mut dyn FnMut(&str, &ShardsPicture)) {
             for step in 0..=LOOKS {
                 session.advance(Time(from + (to - from) * step / LOOKS), u64::MAX);
                 session.frame(&mut frame);
-                picture.update(&session, &frame);
+                picture.update(&mut session, &frame);
                 look(&stop.name, &picture);
             }
         }
