@@ -164,12 +164,9 @@ impl Object {
         }
     }
 
-    /// The number of values.
-    pub fn values(&self) -> usize {
-        match self {
-            Self::Lww(register) => usize::from(register.get().is_some()),
-            _ => self.cells().len(),
-        }
+    /// The number of a multi-value register's values. The other data types have no siblings.
+    pub fn siblings(&self) -> usize {
+        if let Self::Mv(register) = self { register.siblings().len() } else { 0 }
     }
 
     /// The value with the highest version.

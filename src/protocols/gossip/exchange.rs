@@ -83,11 +83,11 @@ impl Gossip {
             let Some(object) = self.disk.merged(*slot, theirs, self.settings.flaw) else { continue };
             changed = true;
             let held = self.disk.get(*slot);
-            let before = held.map_or(Vec::new(), Object::operations);
+            let before = OrderedSet::from_iter(held.map_or(Vec::new(), Object::operations));
             for op in object.operations().into_iter().filter(|op| !before.contains(op)) {
                 context.visible(slot.key, op);
             }
-            note_siblings(held.map_or(0, Object::values), &object, context);
+            note_siblings(held.map_or(0, Object::siblings), &object, context);
             self.disk.put(*slot, object);
         }
         changed

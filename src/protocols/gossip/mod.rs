@@ -120,7 +120,7 @@ impl Gossip {
         let slot = Slot { data: self.settings.data, key: call.key() };
         let held = self.disk.get(slot).cloned();
         let mut object = held.unwrap_or_else(|| slot.data.empty());
-        let before = object.values();
+        let before = object.siblings();
         if matches!((&object, call), (Object::Set(set), Call::Remove { value, .. }) if !set.contains(value)) {
             // Remember the refusal too. Otherwise a duplicate of the request could find the element later,
             // and remove it.
@@ -177,12 +177,10 @@ impl Gossip {
 
 /// Notes when concurrent values become siblings, and when one value replaces them.
 fn note_siblings(before: usize, object: &Object, context: &mut Context<'_, Gossip>) {
-    if matches!(object, Object::Mv(_)) {
-        match (before > 1, object.values() > 1) {
-            (false, true) => context.note(Note::SiblingsCreated),
-            (true, false) => context.note(Note::SiblingsResolved),
-            _ => {}
-        }
+    match (before > 1, object.siblings() > 1) {
+        (false, true) => context.note(Note::SiblingsCreated),
+        (true, false) => context.note(Note::SiblingsResolved),
+        _ => {}
     }
 }
 

@@ -98,8 +98,12 @@ pub(super) fn check_read(
     found: &[Value],
 ) -> Option<BoundViolation> {
     bounds.iter().find_map(|(&value, bound)| {
-        let element = key.element(value)?;
         let is_there = found.binary_search(&value).is_ok();
+        // This is by far the most common case, and needs no lookup of the element's updates.
+        if is_there && bound.removed.is_empty() && bound.gone.is_none() {
+            return None;
+        }
+        let element = key.element(value)?;
         let (before, kind) = if is_there {
             (bound.must_be_absent(element, read.invoked)?, ViolationKind::Reappeared(value))
         } else {

@@ -8,7 +8,8 @@
 
 use netsplit_watch_macro::watched;
 
-use netsplit_sim::collections::ordered::OrderedMap;
+use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Value;
 
 use super::Crdt;
@@ -31,6 +32,16 @@ impl Dotted {
 
     pub fn entries(&self) -> impl Iterator<Item = (Dot, Cell)> {
         self.entries.iter().map(|(&dot, &cell)| (dot, cell))
+    }
+
+    /// The values, oldest version first. Of several with the same `identity`, it has only the oldest.
+    pub fn distinct(&self, identity: fn(&Cell) -> u64) -> Vec<Cell> {
+        let mut cells: Vec<Cell> = self.entries.values().copied().collect();
+        cells.put_in_order_by_key(|cell| (cell.version, cell.op));
+        // Values and operations are numbered as they begin, so they arrive almost in order, which is the set's fast path.
+        let mut seen = OrderedSet::new();
+        cells.retain(|cell| seen.insert(identity(cell)));
+        cells
     }
 
     /// Removes the entries that match a predicate, and returns whether there were any.

@@ -1,8 +1,7 @@
 //! The multi-value register (RR-7506, specification 10; Dynamo, SOSP 2007, section 4.4): concurrent writes
 //! are all kept, as **siblings**, until a write that has seen them replaces them.
 
-use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::ids::{OpId, Value};
+use netsplit_sim::ids::Value;
 use netsplit_watch_macro::watched;
 
 use super::Crdt;
@@ -31,15 +30,7 @@ impl MvRegister {
     /// The values, oldest version first. Two attempts of the same operation are two entries, but count as one
     /// sibling.
     pub fn siblings(&self) -> Vec<Cell> {
-        let mut cells: Vec<Cell> = self.0.entries().map(|(_, cell)| cell).collect();
-        cells.put_in_order_by_key(|cell| (cell.version, cell.op));
-        let mut seen: Vec<OpId> = Vec::new();
-        cells.retain(|cell| {
-            let first = !seen.contains(&cell.op);
-            seen.push(cell.op);
-            first
-        });
-        cells
+        self.0.distinct(|cell| cell.op.0.into())
     }
 
     pub fn entries(&self) -> impl Iterator<Item = (Dot, Cell)> {

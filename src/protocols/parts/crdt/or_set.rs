@@ -5,7 +5,6 @@
 //! Unlike in the paper, a removal also gets a dot, though no entry. That way the context alone shows whether
 //! a replica is missing an update.
 
-use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Value;
 use netsplit_watch_macro::watched;
 
@@ -44,15 +43,7 @@ impl OrSet {
 
     /// The elements, oldest version first. An element with several insertions is represented by the oldest.
     pub fn elements(&self) -> Vec<Cell> {
-        let mut cells: Vec<Cell> = self.0.entries().map(|(_, cell)| cell).collect();
-        cells.put_in_order_by_key(|cell| (cell.version, cell.op));
-        let mut seen: Vec<Value> = Vec::new();
-        cells.retain(|cell| {
-            let first = !seen.contains(&cell.value);
-            seen.push(cell.value);
-            first
-        });
-        cells
+        self.0.distinct(|cell| cell.value.0)
     }
 
     pub fn insertions(&self) -> impl Iterator<Item = (Dot, Cell)> {
