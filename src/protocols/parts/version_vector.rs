@@ -8,6 +8,9 @@
 //! client's history can have gaps: it may have written an actor's fifth dot without seeing the fourth. So a
 //! [`Seen`] is a vector plus single dots. With only a vector, the client's next write would claim to have
 //! seen the fourth write, and overwrite it.
+//!
+//! Only a read fills those gaps. So if clients share a coordinator and never read, each of their writes adds
+//! a dot to their history, and takes a little longer to simulate than the one before.
 
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
@@ -88,20 +91,23 @@ impl Seen {
 
     /// The highest counter of an actor that was seen, even if it follows a gap.
     pub fn highest(&self, actor: Actor) -> u64 {
-        let beyond = self.beyond.iter().filter(|dot| dot.actor == actor).map(|dot| dot.counter).max();
-        self.up_to(actor).max(beyond.unwrap_or(0))
+        let beyond = self.beyond.iter().rfind(|dot| dot.actor == actor);
+        beyond.map_or(self.up_to(actor), |dot| dot.counter)
     }
 
     pub fn insert(&mut self, dot: Dot) {
-        if !self.contains(dot) {
+        let up_to = self.up_to(dot.actor);
+        if dot.counter > up_to {
             self.beyond.insert(dot);
+        }
+        if dot.counter == up_to + 1 {
             self.compact();
         }
     }
 
     pub fn join(&mut self, other: &Self) {
         self.vector.join(&other.vector);
-        self.beyond.extend(other.beyond.iter().copied());
+        self.beyond.extend(other.beyond.iter().copied().filter(|&dot| !self.vector.contains(dot)));
         self.compact();
     }
 
@@ -118,13 +124,18 @@ impl Seen {
 
     /// Moves dots into the vector once their gap is filled, and drops those that it covers.
     fn compact(&mut self) {
-        let vector = &mut self.vector;
-        // The dots are visited in ascending order, so a run of consecutive dots is absorbed in one pass.
+        let (vector, mut has_gap) = (&mut self.vector, None);
+        // The dots are visited in ascending order, so a run of consecutive dots is absorbed in one pass, and
+        // all dots after an actor's first gap stay.
         self.beyond.retain(|&dot| {
-            if dot.counter == vector.get(dot.actor) + 1 {
-                vector.add(dot);
+            if has_gap != Some(dot.actor) {
+                if dot.counter.saturating_sub(vector.get(dot.actor)) <= 1 {
+                    vector.add(dot);
+                    return false;
+                }
+                has_gap = Some(dot.actor);
             }
-            !vector.contains(dot)
+            true
         });
     }
 
@@ -253,6 +264,10 @@ mod tests {
                     assert_eq!(both.contains(dot), a.contains(&dot) || b.contains(&dot));
                 }
             }
+            let actor = dot(1, 1).actor;
+            let counters = a.iter().chain(&b).filter(|dot| dot.actor == actor).map(|dot| dot.counter);
+            assert_eq!(both.highest(actor), counters.max().unwrap_or(0));
+            assert_eq!(both, seen(&[&a[..], &b[..]].concat()), "a history has only one form");
             assert_eq!(seen(&a).covers(&seen(&b)), b.iter().all(|dot| a.contains(dot)));
             assert_eq!(Seen::from_token(&seen(&a).to_token()), seen(&a));
         }

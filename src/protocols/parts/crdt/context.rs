@@ -40,18 +40,18 @@ impl Context {
         self.compact();
     }
 
-    /// Adds a single dot, without the actor's earlier dots.
-    pub fn add_alone(&mut self, dot: Dot) {
-        self.beyond.insert(dot);
-        self.compact();
+    /// Adds a single dot, without the actor's earlier dots, and returns whether it is new.
+    pub fn add_alone(&mut self, dot: Dot) -> bool {
+        !self.vector.contains(dot) && self.beyond.insert(dot)
     }
 
     /// Adds every dot of `other`, and returns whether any was new.
     pub fn join(&mut self, other: &Self) -> bool {
-        let new = other.beyond.iter().any(|&dot| !self.contains(dot));
-        let new = self.vector.join(&other.vector) || new;
-        self.beyond.extend(other.beyond.iter().copied());
+        let mut new = self.vector.join(&other.vector);
         self.compact();
+        for &dot in other.beyond.iter() {
+            new |= self.add_alone(dot);
+        }
         new
     }
 
