@@ -10,7 +10,7 @@ use netsplit_sim::sharding::{Move, Shard, ShardId, ShardMap};
 
 use super::Flaw;
 use super::member::{Family, Image, Member};
-use super::shard_map::ControllerState;
+use super::shard_map::{ControllerState, First};
 use crate::partitioning::Layout;
 use crate::portable::Part;
 use crate::prelude::*;
@@ -87,6 +87,8 @@ pub struct Disk {
     pub(super) family: Option<&'static Family>,
     /// The layout of a [single group](super::single_group), whose settings have none.
     pub single_group: Option<Rc<Layout>>,
+    /// The first map of a cluster with shards. Every node would compute the same one, so they share it.
+    pub(super) first: Option<Rc<First>>,
 }
 
 #[watched]
@@ -131,6 +133,7 @@ impl Durable for Disk {
             seals_all: self.seals_all,
             family: self.family,
             single_group: self.single_group.clone(),
+            first: self.first.clone(),
             ..Self::default()
         }
     }

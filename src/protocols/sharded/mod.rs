@@ -164,6 +164,7 @@ pub(crate) fn cluster(
 ) -> Cluster {
     let single_group = configuration.layout.is_none().then(|| Rc::new(single_group::layout(setup)));
     let mut disk = Disk::new(family, flaw, single_group);
+    disk.first = configuration.layout.as_deref().map(shard_map::First::of);
     disk.seals_all =
         setup.clients.iter().any(|client| [client.read_level, client.write_level].contains(&Level::One));
     let disks = vec![disk; setup.nodes.len()];

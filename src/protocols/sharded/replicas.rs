@@ -7,23 +7,26 @@ use netsplit_sim::protocol::Configuration;
 use netsplit_sim::regions::Regions;
 use netsplit_sim::sharding::{ShardId, ShardMap};
 
+use super::Sharded;
 use super::disk::{Arrival, Copy, State};
-use super::{Sharded, shard_map};
+use super::shard_map::First;
 use crate::prelude::*;
 
 #[watched]
 impl Sharded {
     /// Creates the records on the node's very first start, when every shard is in place and every replica is empty.
     pub(super) fn create_records(&mut self) {
-        let (map, next) = shard_map::first(&self.layout);
+        // A node that joins or is wiped later may have other settings than the cluster began with.
+        let shared = self.disk.first.clone().filter(|first| first.layout == self.layout);
+        let First { map, next, .. } = &*shared.unwrap_or_else(|| First::of(&self.layout));
         let mut copies = OrderedMap::new();
         for shard in map.shards.iter().filter(|shard| shard.members.contains(&self.me)) {
             copies.insert(shard.id, Rc::new(Copy::new(shard.clone(), State::Serving)));
         }
         let records = self.disk.change();
-        records.map = Rc::new(map);
+        records.map = Rc::clone(map);
         records.copies = copies;
-        self.create_controller(next);
+        self.create_controller(*next);
         let ids: Vec<ShardId> = self.disk.records.copies.keys().copied().collect();
         for id in ids {
             let Some(place) = self.place(id) else { continue };
@@ -94,5 +97,41 @@ impl Sharded {
         self.unseal_aborted(context);
         self.try_held(context);
         self.step_after(Span(1), context);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_sim::durable::Durable;
+    use netsplit_sim::protocol::Settings as _;
+
+    use super::*;
+    use crate::partitioning::{Layout, ShardSettings};
+    use crate::sharded::{disk::Disk, member::Family, settings::Settings};
+    use crate::single_copy::SingleCopy;
+
+    #[test]
+    fn a_node_shares_the_first_map_only_if_it_has_the_same_layout() {
+        let layout = |replicas| Layout {
+            keys: 4,
+            nodes: vec![NodeId(0), NodeId(1)],
+            regions: vec![0; 2],
+            rooms: Vec::new(),
+            scheme: 0,
+            settings: ShardSettings { replicas, ..ShardSettings::defaults(2) },
+            own: Vec::new(),
+            blocks: Vec::new(),
+            pins: Vec::new(),
+        };
+        let first = First::of(&layout(1));
+        let mut disk = Disk::new(const { &Family::of::<SingleCopy>() }, None, None);
+        disk.first = Some(Rc::clone(&first));
+        let map_with = |replicas| {
+            let inner = <SingleCopy as Protocol>::Settings::defaults(2).values().into();
+            let settings = Settings { layout: Some(Box::new(layout(replicas))), inner };
+            Sharded::boot(NodeId(1), 2, &settings, disk.wiped()).disk.records.map
+        };
+        assert!(Rc::ptr_eq(&map_with(1), &first.map));
+        assert_eq!(map_with(2).shards[0].members, [NodeId(0), NodeId(1)]);
     }
 }

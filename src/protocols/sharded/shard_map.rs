@@ -41,8 +41,23 @@ fn drawn(
     ShardMap { version, nodes: layout.nodes.clone(), shards, moves, owners, picture, memberships }
 }
 
+/// The map with which a node starts on an empty disk.
+pub(super) struct First {
+    pub(super) layout: Layout,
+    pub(super) map: Rc<ShardMap>,
+    /// The id of the next new shard.
+    pub(super) next: u32,
+}
+
+impl First {
+    pub(super) fn of(layout: &Layout) -> Rc<Self> {
+        let (map, next) = first(layout);
+        Rc::new(Self { layout: layout.clone(), map: Rc::new(map), next })
+    }
+}
+
 /// The first map: the shards are already where they should be.
-pub(super) fn first(layout: &Layout) -> (ShardMap, u32) {
+fn first(layout: &Layout) -> (ShardMap, u32) {
     let wanted = layout.place();
     let mut owners = vec![ShardId(0); layout.keys as usize];
     let mut shards = Vec::new();
