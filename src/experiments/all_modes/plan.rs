@@ -8,12 +8,12 @@ use netsplit_scenario::model::names::Names;
 use netsplit_scenario::model::{ParameterValue, ProtocolChoice, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::history::CallKind;
+use netsplit_sim::history::{CallKind, HISTORY_LIMIT};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Level;
 use netsplit_sim::setup::Pace;
 
-use super::{Table, baseline, faults, texts};
+use super::{END, Table, baseline, faults, texts};
 use crate::first_leader;
 use crate::replication_modes::{MODES, ReplicationMode, initial_nodes};
 
@@ -165,7 +165,8 @@ impl Plan {
     }
 }
 
-/// Refuses a load that the mode doesn't support, because its refusals would look like an outage.
+/// Refuses a load that the mode doesn't support, because its refusals would look like an outage. It also refuses a
+/// load that is bound to fill the history, because finding that out by running it takes seconds for each mode.
 pub(super) fn start(scenario: Scenario) -> Result<Session, String> {
     let session = Session::new(scenario)
         .map_err(|problems| texts::invalid(problems.first().map(ToString::to_string).unwrap_or_default()))?;
@@ -184,8 +185,11 @@ pub(super) fn start(scenario: Scenario) -> Result<Session, String> {
             (CallKind::Delete, mix.delete),
         ]
     });
+    let per_second: f64 = session.scenario().clients.iter().filter_map(|client| client.pace.rate()).sum();
+    let operations = per_second * END.as_ms() / 1_000.0;
     match weights.find(|(kind, weight)| *weight > 0 && !supported.contains(kind)) {
         Some((kind, _)) => Err(texts::unsupported(describe::call_kind(kind))),
+        None if operations >= HISTORY_LIMIT as f64 => Err(texts::TOO_MANY_EVENTS.to_owned()),
         None => Ok(session.with_thinning()),
     }
 }

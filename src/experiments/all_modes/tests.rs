@@ -144,3 +144,19 @@ fn a_mode_that_cant_run_the_scenario_says_why() {
 fn a_single_failure_isnt_rounded_away() {
     assert_eq!([0.0, 0.001, 0.666, 0.999, 1.0].map(columns::percent), [0, 1, 67, 99, 100]);
 }
+
+#[test]
+fn a_load_that_would_fill_the_history_is_refused_without_a_run() {
+    let with_load = |total: f64| {
+        let mut scenario = three_cities("");
+        let per_second = total / scenario.clients.len() as f64;
+        for client in &mut scenario.clients {
+            client.pace = netsplit_sim::setup::Pace::Open { per_second };
+        }
+        Comparison::new(&scenario, false)
+    };
+    let mut too_much = with_load(51_000.0);
+    assert!(modes().all(|_| too_much.advance(1)));
+    assert!(too_much.table().rows.iter().all(|row| row.runs == Err(texts::TOO_MANY_EVENTS.to_owned())));
+    assert!(!with_load(49_000.0).advance(1), "a lower load gets its run");
+}
