@@ -1,11 +1,10 @@
 //! Gives each student one result: which attempt counts, its grade, and anything that the lecturer should check.
 
-use std::collections::BTreeMap;
-
 use crate::assignment::marks::Mark;
 
 use crate::class::{Class, Entry, Student};
 use crate::entered::CanvasAssignment;
+use crate::index::Index;
 use crate::sites::Key;
 use crate::{entered, texts};
 
@@ -221,15 +220,14 @@ impl<'a> Gradebook<'a> {
 
     /// Finds shared tokens and namesakes, and adds them to the remarks.
     fn compare_rows(&mut self) {
-        let mut names: BTreeMap<String, usize> = BTreeMap::new();
-        let mut owners: BTreeMap<Option<usize>, Vec<usize>> = BTreeMap::new();
+        let (mut names, mut owners) = (Index::default(), vec![Vec::new(); self.class.tokens().len()]);
         for (index, row) in self.rows.iter().enumerate() {
-            *names.entry(row.name.clone()).or_default() += 1;
-            if row.status.has_result() {
-                owners.entry(row.token).or_default().push(index);
+            names.add(&row.name, index);
+            if let Some(token) = row.token.filter(|_| row.status.has_result()) {
+                owners[token].push(index);
             }
         }
-        let has_namesake = |row: &Row| names[&row.name] > 1;
+        let has_namesake = |row: &Row| names.get(&row.name).len() > 1;
         let class = self.class;
         let group = |student| {
             let latest = class.rows(student).rev().find_map(|(table, cells)| table.participant(cells));
@@ -242,7 +240,7 @@ impl<'a> Gradebook<'a> {
             let is_outsider = |other: &usize| {
                 *other != index && (groups[index].is_none() || groups[*other] != groups[index])
             };
-            let other = owners.get(&row.token).into_iter().flatten().copied().find(is_outsider);
+            let other = row.token.and_then(|token| owners[token].iter().copied().find(is_outsider));
             let copy = other.map(|other| &self.rows[other]).map(|other| {
                 if has_namesake(other) && !other.identity.is_empty() {
                     texts::same_token(format!("{} ({})", other.name, other.identity))
@@ -261,15 +259,20 @@ impl<'a> Gradebook<'a> {
     /// Unlike two short runs, two programs are rarely identical by chance.
     fn compare_sources(&mut self, marks: &[Mark]) {
         let mark = |row: &Row| row.token.map(|token| &marks[token]);
+        let mut links = Index::default();
+        for (index, row) in self.rows.iter().enumerate() {
+            if let Some(mark) = mark(row) {
+                links.add(&mark.link, index);
+            }
+        }
         for index in 0..self.rows.len() {
             let row = &self.rows[index];
             let Some((own, tested)) = mark(row).and_then(|own| Some((own, own.tested.as_ref()?))) else {
                 continue;
             };
-            let is_copy = |other: &&Row| {
-                other.token != row.token && mark(other).is_some_and(|mark| mark.link == own.link)
-            };
-            let copy = self.rows.iter().find(is_copy).map(|other| texts::same_source(&other.name));
+            let mut others = links.get(&own.link).iter().map(|other| &self.rows[*other]);
+            let copy =
+                others.find(|other| other.token != row.token).map(|other| texts::same_source(&other.name));
             if let Some(sentence) = tested.is_starter.then(|| texts::IS_STARTER.to_owned()).or(copy) {
                 self.rows[index].remark(&sentence);
             }

@@ -14,6 +14,7 @@ mod csv;
 mod entered;
 pub mod files;
 mod grades;
+mod index;
 pub mod level;
 pub mod lines;
 mod output;

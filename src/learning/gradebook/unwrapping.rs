@@ -1,6 +1,7 @@
 //! Finds tokens in text that mail programs, editors and course sites have wrapped, quoted or marked up.
 
 use crate::assignment::token::{BEGINS, Token};
+use crate::index::Index;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 
@@ -24,11 +25,11 @@ pub(crate) fn tokens(text: &str) -> Vec<Token> {
     };
     let starts: Vec<usize> =
         lowercase.match_indices(BEGINS).map(|(start, _)| start).filter(is_token).collect();
-    let mut all = Vec::new();
+    let (mut all, mut seen) = (Vec::new(), Index::default());
     for (start, end) in starts.iter().zip(starts.iter().skip(1).chain([&joined.len()])) {
         let token = Token::all_in(&[BEGINS, &joined[start + BEGINS.len()..*end]].concat());
         let token = token.ok().and_then(|tokens| tokens.into_iter().next()).unwrap_or_default();
-        if !all.contains(&token) {
+        if seen.add(&token.to_string(), all.len()).len() == 1 {
             all.push(token);
         }
     }

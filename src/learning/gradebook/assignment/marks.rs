@@ -19,6 +19,7 @@ use super::texts;
 use super::token::Token;
 use super::{Assignment, Terms, first_problem, link_of, open, puzzles};
 use crate::csv::without_formulas;
+use crate::index::Index;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Mark {
@@ -242,13 +243,15 @@ pub fn csv(marks: &[Mark]) -> String {
     let has_tests = marks.iter().any(|mark| mark.tested.is_some());
     let mut out = "name,solved,goals_reached,how,same_run_as,link".to_owned();
     out += if has_tests { ",details,failing_run\n" } else { "\n" };
+    let mut links = Index::default();
     for (place, mark) in marks.iter().enumerate() {
         let result = if mark.is_for_other_assignment() {
             ",".to_owned()
         } else {
             format!("{},{}", u8::from(mark.is_solved()), mark.reached())
         };
-        let same = marks[..place].iter().find(|other| !mark.link.is_empty() && other.link == mark.link);
+        let first = links.add(&mark.link, place)[0];
+        let same = (first < place && !mark.link.is_empty()).then(|| &marks[first]);
         let [name, how, same] =
             [mark.name.as_str(), &mark.how(), same.map_or("", |other| &other.name)].map(cell);
         out += &format!("{name},{result},{how},{same},{}", mark.link);

@@ -1,6 +1,7 @@
 //! Gives the participants in Moodle's worksheet the folders, mails and form responses that are theirs.
 
 use super::{Class, Student};
+use crate::index::Index;
 use crate::sites::Key;
 use crate::sites::moodle::{self, Participant};
 
@@ -16,12 +17,13 @@ pub(super) fn join_worksheet(class: &mut Class) {
         })
         .unzip();
     assert_eq!(participants.len(), listed.len(), "a participant's key comes from a worksheet's row");
+    let mut by_email = Index::default();
+    for (index, email) in emails.iter().enumerate() {
+        by_email.add(email, index);
+    }
     let owners_of = |other: &Student| match &other.key {
         Some(Key::MoodleFolder { number, name }) => moodle::submitters(number, name, &participants),
-        Some(Key::Account(address)) => {
-            let owners: Vec<usize> = (0..emails.len()).filter(|index| emails[*index] == *address).collect();
-            if owners.len() == 1 { owners } else { Vec::new() }
-        }
+        Some(Key::Account(address)) if by_email.get(address).len() == 1 => by_email.get(address).to_vec(),
         _ => Vec::new(),
     };
     let owners: Vec<Vec<usize>> = others.iter().map(owners_of).collect();

@@ -7,6 +7,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use crate::assignment::token::Token;
 use crate::csv::Record;
 use crate::files::Document;
+use crate::index::Index;
 use crate::lines::Submissions;
 use crate::sites::file_names::{self, Naming};
 use crate::sites::table::{self, Table};
@@ -17,8 +18,13 @@ use crate::{texts, unwrapping};
 pub struct Class {
     /// Each distinct token once.
     tokens: Vec<Token>,
+    /// The tokens by their text.
+    token_index: Index,
     pub(crate) students: Vec<Student>,
+    /// The students by [`Entry::lookup_text`]. It is empty once all documents are read.
+    student_index: Index,
     pub(crate) tables: Vec<Table>,
+    site: Site,
     /// The kind of export that the lecturer has chosen.
     chosen: Option<Site>,
     /// Sentences about text that belongs to no student, and about files that can't be recognised.
@@ -72,7 +78,10 @@ impl Class {
         for (index, (table, naming)) in tables.into_iter().zip(namings).enumerate() {
             class.add_document(index, &documents[index], table, naming);
         }
+        // Joining changes the students' positions.
+        class.student_index = Index::default();
         joining::join_worksheet(&mut class);
+        class.site = class.find_site();
         for student in &mut class.students {
             student.entries.put_in_order_by_key(|entry| entry.source.1);
             if student.has_ordered_attempts() {
@@ -119,6 +128,10 @@ impl Class {
 
     /// The site for which the grades are written.
     pub fn site(&self) -> Site {
+        self.site
+    }
+
+    fn find_site(&self) -> Site {
         let has_canvas_files = self.students.iter().any(|one| matches!(one.key, Some(Key::Canvas(_))));
         let sites = self.tables.iter().map(|table| table.site);
         let sites = sites.chain(has_canvas_files.then_some(Site::Canvas));
@@ -206,10 +219,9 @@ impl Class {
         if tokens.len() > 1 || !file.contains('/') {
             let Submissions { tokens: all, ungraded } = Submissions::read(text).unwrap_or_default();
             self.problems.extend(ungraded.iter().map(|problem| report(problem)));
-            let repeated = all
-                .iter()
-                .enumerate()
-                .filter(|(at, token)| all[..*at].iter().filter(|other| other == token).count() == 1);
+            let mut seen = Index::default();
+            let repeated =
+                all.iter().enumerate().filter(|(at, token)| seen.add(&token.to_string(), *at).len() == 2);
             self.problems.extend(repeated.map(|(_, token)| report(&texts::repeated_token(&token.name))));
         }
         let is_from_list = tokens.len() > 1 || file.is_empty();
@@ -226,24 +238,31 @@ impl Class {
     fn add_tokens(&mut self, tokens: Vec<Token>) -> Vec<usize> {
         let mut indices = Vec::new();
         for token in tokens {
-            let index = self.tokens.iter().position(|known| *known == token).unwrap_or_else(|| {
-                self.tokens.push(token);
-                self.tokens.len() - 1
-            });
-            if !indices.contains(&index) {
-                indices.push(index);
+            let text = token.to_string();
+            match self.token_index.get(&text).first() {
+                Some(index) if indices.contains(index) => {}
+                Some(index) => indices.push(*index),
+                None => {
+                    self.token_index.add(&text, self.tokens.len());
+                    indices.push(self.tokens.len());
+                    self.tokens.push(token);
+                }
             }
         }
         indices
     }
 
     fn add_entry(&mut self, key: Option<Key>, name: String, entry: Entry) {
-        let is_them = |one: &&mut Student| {
+        let is_them = |index: &usize| {
+            let one = &self.students[*index];
             one.key == key && (key.is_some() || one.entries.iter().any(|known| entry.repeats(known)))
         };
-        let Some(student) = self.students.iter_mut().find(is_them) else {
+        let text = entry.lookup_text(key.as_ref());
+        let Some(index) = self.student_index.get(&text).iter().copied().find(is_them) else {
+            self.student_index.add(&text, self.students.len());
             return self.students.push(Student { key, name, entries: vec![entry] });
         };
+        let student = &mut self.students[index];
         // A table spells a name better than a file's name does.
         if entry.row.is_some() {
             student.name = name;
@@ -294,6 +313,16 @@ impl Student {
 impl Entry {
     fn about_file(&self, problem: &str) -> String {
         if self.source.0.is_empty() { problem.to_owned() } else { texts::in_file(&self.source.0, problem) }
+    }
+
+    /// A text that is equal for entries with the same key, and for entries without a key of which one [repeats](Self::repeats) the other.
+    fn lookup_text(&self, key: Option<&Key>) -> String {
+        match (key, self.tokens.first(), &self.row) {
+            (Some(key), ..) => key.text().to_owned(),
+            (None, Some(token), _) => token.to_string(),
+            (None, None, Some((_, cells))) => cells.concat(),
+            (None, None, None) => self.source.0.clone(),
+        }
     }
 
     /// Whether this is the same submission again, because a newer export was opened on top of an older one.

@@ -211,6 +211,22 @@ fn a_newer_export_on_top_of_an_older_one_counts_nothing_twice() {
 }
 
 #[test]
+fn students_without_an_identity_or_a_token_are_counted_once_in_repeated_exports() {
+    let export = format!("name,answer\nKim,{}\nJo,none\nJon,one\n", token("Kim", GOOD));
+    let once = [document("class.csv", &export), document("class/essay.txt", "Dear lecturer")];
+    let twice = grade(&[once.clone(), once.clone()].concat());
+    assert_eq!((twice.rows.len(), twice.file), (4, grade(&once).file));
+}
+
+#[test]
+fn a_token_that_a_list_repeats_is_graded_once_and_reported_once() {
+    let [kim, jo] = ["Kim", "Jo"].map(|name| token(name, GOOD) + "\n");
+    let graded = grade(&[document("", &[&*kim, &jo, &kim, &kim].concat())]);
+    assert_eq!(graded.statuses(), [("Kim", Status::Solved), ("Jo", Status::Solved)]);
+    assert_eq!(graded.warnings, [crate::texts::repeated_token("Kim")]);
+}
+
+#[test]
 fn a_graded_file_can_be_graded_again() {
     let export = format!("name;email;answer\nKim;kim@uni.example;{}\n", token("Kim", GOOD));
     let once = grade(&[document("class.csv", &export)]).file;
