@@ -120,7 +120,9 @@ bench: $(BROWSER) build $(RELEASE_PROBE)
 	@$(STAGE) 'compile the benchmark' cargo build $(PROGRAM) bench
 	@RUSTFLAGS='--cfg madsim' $(STAGE) 'compile madsim' cargo build --release --manifest-path tests/programs/madsim/Cargo.toml --target-dir target/madsim
 	@NETSPLIT_MADSIM=target/madsim/release/netsplit-madsim $(STAGE) 'the simulator' node tests/browser/bench/bench.mjs $(NATIVE)/release/bench $(RELEASE_PROBE)
-	@$(STAGE) 'sharded runs' node tests/browser/bench/sharded.bench.mjs '$(NETSPLIT_CLI)' $(if $(NETSPLIT_BASELINE_CLI),'$(NETSPLIT_BASELINE_CLI)')
+	@$(STAGE) 'compile the command' cargo build $(LOCKED) --release -p netsplit-cli
+	@$(STAGE) 'sharded runs' node tests/browser/bench/sharded.bench.mjs $(NATIVE)/release/netsplit $(if $(NETSPLIT_BASELINE_CLI),'$(NETSPLIT_BASELINE_CLI)')
+	@$(STAGE) 'growth' node tests/browser/bench/growth.bench.mjs $(NATIVE)/release/netsplit $(if $(NETSPLIT_BASELINE_CLI),'$(NETSPLIT_BASELINE_CLI)')
 	@$(ON_RELEASE) $(STAGE) 'the page' node tests/browser/bench/page.bench.mjs
 	@$(STAGE) 'a slow line' node tests/browser/bench/visit.bench.mjs
 	@$(ON_RELEASE) $(STAGE) 'frames' node tests/browser/bench/frames.bench.mjs
