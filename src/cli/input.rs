@@ -5,25 +5,35 @@ use netsplit_scenario::format::fields::whole;
 use netsplit_scenario::format::tree::{Tree, field, text_field};
 use netsplit_scenario::format::{text, upgrade};
 use netsplit_scenario::link::{self, SharedRun};
+use netsplit_scenario::model::DEFAULT_LENGTH;
 use netsplit_scenario::{Problem, Scenario};
 use netsplit_sim::time::Time;
 
 use crate::reply::{did_you_mean, sentences};
-
-/// The instant to play to by default.
-pub(crate) const UNTIL: Time = Time(10_000_000_000);
 
 /// Gives the text of a file, or `None` if there is no such file.
 pub(crate) type ReadFile<'a> = &'a dyn Fn(&str) -> Result<Option<String>, String>;
 
 pub(crate) struct Input {
     pub(crate) scenario: Scenario,
-    /// The instant to play to.
-    pub(crate) until: Time,
-    /// The run's hash at that instant, if a link or a saved run of today's revision has it.
+    /// The playhead's time in a link or a saved run.
+    shared_at: Option<Time>,
+    /// The run's hash at [`Self::opens_at`], if a link or a saved run of today's revision has it.
     pub(crate) hash: Option<u64>,
     /// Whether the scenario was upgraded from an earlier revision.
     pub(crate) is_earlier: bool,
+}
+
+impl Input {
+    /// The instant to play to by default.
+    pub(crate) fn end(&self) -> Time {
+        self.shared_at.unwrap_or_else(|| self.scenario.default_end())
+    }
+
+    /// The instant at which its link opens by default. The lab plays on from there, so later steps don't move it.
+    pub(crate) fn opens_at(&self) -> Time {
+        self.shared_at.unwrap_or(Time::ZERO + DEFAULT_LENGTH)
+    }
 }
 
 pub(crate) fn open(source: &str, read: ReadFile<'_>) -> Result<Input, String> {
@@ -62,14 +72,14 @@ fn scenario(source: &str, text: Option<&str>) -> Result<Input, String> {
 
 fn from_link(text: &str) -> Result<Input, Vec<Problem>> {
     let SharedRun { scenario, until, hash } = link::decode(text)?;
-    Ok(Input { scenario, until, hash, is_earlier: hash.is_none() && link::is_earlier(text) })
+    Ok(Input { scenario, shared_at: Some(until), hash, is_earlier: hash.is_none() && link::is_earlier(text) })
 }
 
 fn from_toml(text: &str) -> Result<Input, Vec<Problem>> {
     let tree = text::tree(text)?;
     Ok(Input {
         scenario: text::of_file(&tree)?,
-        until: UNTIL,
+        shared_at: None,
         hash: None,
         is_earlier: upgrade::is_earlier(&tree),
     })
@@ -77,16 +87,16 @@ fn from_toml(text: &str) -> Result<Input, Vec<Problem>> {
 
 /// A scenario as JSON: alone, or in a saved run, as this program and the page write it.
 fn from_json(file: Tree) -> Result<Input, Vec<Problem>> {
-    let (tree, until, hash) = match field(&file, "scenario") {
+    let (tree, shared_at, hash) = match field(&file, "scenario") {
         Some(scenario) => (
             upgrade::stored(scenario.clone().into()),
-            field(&file, "time_ns").and_then(whole).map_or(UNTIL, Time),
+            field(&file, "time_ns").and_then(whole).map(Time),
             text_field(&file, "hash").and_then(|digits| u64::from_str_radix(digits, 16).ok()),
         ),
-        None => (file, UNTIL, None),
+        None => (file, None, None),
     };
     let is_earlier = upgrade::is_earlier(&tree);
-    Ok(Input { scenario: text::read(&tree)?.0, until, hash: hash.filter(|_| !is_earlier), is_earlier })
+    Ok(Input { scenario: text::read(&tree)?.0, shared_at, hash: hash.filter(|_| !is_earlier), is_earlier })
 }
 
 /// That there is no such file, what else there is to say of it, and which one may have been meant.

@@ -15,6 +15,7 @@ mod json;
 mod reply;
 mod threads;
 mod verdict;
+mod warnings;
 
 use files::read_file;
 use input::ReadFile;

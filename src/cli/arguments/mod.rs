@@ -33,6 +33,11 @@ Examples:
 
 Use - as FILE to read standard input. Exit code 64 means invalid input.";
 
+/// The help on the default of `--until`.
+pub(crate) const DEFAULT_END: &str = "\
+Without --until, a link plays to the time at which it was shared. A file plays
+for 10s, or until 10s after its last step if that step is later than 5s.";
+
 /// Distributed systems, simulated: runs scenarios and checks histories.
 #[derive(Clone, Debug, PartialEq, Parser)]
 #[command(name = "netsplit", version, after_help = AFTER_HELP)]
@@ -56,12 +61,14 @@ pub(crate) enum Command {
     #[command(after_help = "Example:\n  netsplit compare my.toml")]
     Compare(CompareOptions),
     /// Run a scenario many times while varying a parameter.
-    #[command(after_help = "\
+    #[command(after_help = format!("\
 Examples:
   netsplit sweep my.toml                     list the parameters and metrics
   netsplit sweep my.toml --vary acks=0..2
   netsplit sweep my.toml --vary acks=0..2 --lines base_ms=1,10
-  netsplit sweep my.toml --vary acks=0..2 --metric violated.linearizable")]
+  netsplit sweep my.toml --vary acks=0..2 --metric violated.linearizable
+
+{DEFAULT_END}"))]
     Sweep(SweepOptions),
     /// Test your own protocol against an exercise.
     #[command(after_help = exercise::HELP)]
@@ -89,13 +96,15 @@ Examples:
         json: bool,
     },
     /// Run a scenario and export its history for other tools.
-    #[command(after_help = "\
+    #[command(after_help = format!("\
 Example:
   netsplit export my.toml --format edn > history.edn
 
 Histories: jsonl, edn (Jepsen's), porcupine-etcd, porcupine-kv. Other formats:
 csv, a table of the operations with their latencies; and shiviz, a log for
-ShiViz, which draws it as a space-time diagram.")]
+ShiViz, which draws it as a space-time diagram.
+
+{DEFAULT_END}"))]
     Export(ExportOptions),
     /// Describe the protocols, their parameters and their guarantees.
     #[command(after_help = "Example:\n  netsplit protocols raft")]
@@ -157,7 +166,7 @@ Examples:
     Link {
         /// The scenario.
         file: String,
-        /// The time at which the link opens.
+        /// The time at which the link opens [default: 10s].
         #[arg(long, value_name = "TIME", value_parser = time)]
         until: Option<Time>,
         /// Print a whole address on this site, not only the code.

@@ -3,12 +3,13 @@
 use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
 use netsplit_scenario::link::{SharedRun, encode};
+use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::{Span, Time};
 use serde_json::json;
 
 use crate::input::{ReadFile, open};
-use crate::json;
 use crate::reply::{Reply, sentences};
+use crate::{json, warnings};
 
 /// The link of a scenario, with the hash of its run at an instant. Without the address of a `lab`, it is
 /// only the code.
@@ -19,15 +20,16 @@ pub(crate) fn to_link(
     read: ReadFile<'_>,
 ) -> Result<Reply, String> {
     let shared = open(file, read)?;
-    let until = until.unwrap_or(shared.until);
+    let until = until.unwrap_or(shared.opens_at());
     let mut session =
         Session::new(shared.scenario).map_err(|problems| sentences(file, &problems))?.with_thinning();
-    session.seek(until, u64::MAX);
+    let is_full = session.seek(until, u64::MAX) == Progress::TraceFull;
+    let error = if is_full { warnings::stopped_early(&session, until) } else { String::new() };
     let shared =
         SharedRun { scenario: session.scenario().clone(), until: session.now(), hash: Some(session.hash()) };
     let link = encode(&shared).map_err(|problem| format!("{file}: {problem}\n"))?;
     let address = lab.map(|lab| format!("{lab}#/lab/")).unwrap_or_default();
-    Ok(Reply::good(format!("{address}{link}\n")))
+    Ok(Reply { error, ..Reply::good(format!("{address}{link}\n")) })
 }
 
 /// The text of a link. As JSON: `scenario`, with the fields of the text; `time_ns`, the instant that the link shows; and
@@ -38,10 +40,10 @@ pub(crate) fn to_text(link: &str, json: bool, read: ReadFile<'_>) -> Result<Repl
     if json {
         let scenario =
             serde_json::to_value(&shared.scenario).map_err(|error| format!("{link}: {error}\n"))?;
-        let file = json!({ "scenario": scenario, "time_ns": shared.until.0, "hash": hash });
+        let file = json!({ "scenario": scenario, "time_ns": shared.opens_at().0, "hash": hash });
         return Ok(Reply::good(json::print(file)));
     }
-    let until = Span(shared.until.0).as_ms();
+    let until = Span(shared.opens_at().0).as_ms();
     let hash = hash.map(|hash| format!(", where the hash of the run is {hash}")).unwrap_or_default();
     let text = text::write(&shared.scenario);
     Ok(Reply::good(format!("# Shared at {until} ms{hash}.\n{text}")))
@@ -92,13 +94,13 @@ mod tests {
 
     #[test]
     fn a_link_and_its_json_are_the_same_run() {
-        let link = netsplit(&["link", "a.toml", "--until", "250ms"]).out;
+        let link = netsplit(&["link", "a.toml", "--until", "750ms"]).out;
         let as_json = netsplit(&["text", link.trim(), "--json"]).out;
         let link_run = json(&netsplit(&["run", link.trim(), "--json"]));
-        assert_eq!(link_run["time_ns"], 250_000_000);
+        assert_eq!(link_run["time_ns"], 750_000_000);
         let read = |name: &str| Ok((name == "pair.json").then(|| as_json.clone()));
         let words: Vec<String> =
-            ["run", "pair.json", "--until", "250ms", "--json"].iter().map(|&word| word.to_owned()).collect();
+            ["run", "pair.json", "--until", "750ms", "--json"].iter().map(|&word| word.to_owned()).collect();
         assert_eq!(json(&perform(&words, &read))["hash"], link_run["hash"]);
     }
 

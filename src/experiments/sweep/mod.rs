@@ -6,9 +6,8 @@
 //! first round, and later rounds narrow the confidence intervals. All cells in a round use the same seed, so
 //! they get the same random streams and differ only in the parameters.
 
-use std::collections::BTreeMap;
-
 use netsplit_checkers::Verdict;
+use netsplit_scenario::describe::units;
 use netsplit_scenario::model::Scenario;
 use netsplit_scenario::problem::did_you_mean_any;
 use netsplit_scenario::{Session, build};
@@ -65,6 +64,9 @@ pub struct Outcome {
     pub broke: Option<String>,
     /// Whether the run skipped a step of its script, for example because there was no leader to crash.
     pub skipped: bool,
+    /// Why the run stopped before its end: a limit, or a script's error. Such a run has no metrics, because they couldn't
+    /// be compared with those of other runs.
+    pub stopped: Option<String>,
 }
 
 pub struct Run {
@@ -141,6 +143,11 @@ impl Sweep {
         &self.plan
     }
 
+    /// How many steps of the script come after the end of the runs.
+    pub fn unplayed_steps(&self) -> usize {
+        self.scenario.steps_after(Time(self.plan.until_ns)).len()
+    }
+
     pub fn parameters(&self) -> &[SweepParameter] {
         &self.parameters
     }
@@ -211,20 +218,17 @@ impl Sweep {
 impl Run {
     /// Advances the run by at most `budget` events. Returns the outcome once the run is over.
     pub fn advance(&mut self, plan: &Plan, budget: u64) -> Option<Outcome> {
-        if self.session.advance(self.until, budget) == Progress::OutOfBudget {
-            return None;
-        }
-        // A script's error has ended the run early, so its metrics can't be compared with those of other runs.
-        let is_complete = self.session.cluster().error().is_none();
-        let values =
-            plan.measures.iter().map(|measure| self.measure(measure).filter(|_| is_complete)).collect();
+        let progress = self.session.advance(self.until, budget);
+        let stopped = match (progress, self.session.cluster().error()) {
+            (Progress::OutOfBudget, _) => return None,
+            (_, Some(error)) => Some(error.message.clone()),
+            (Progress::TraceFull, None) => Some(texts::reached_limit(units::playhead(self.session.now()))),
+            (Progress::Reached, None) => None,
+        };
+        let value = |measure: &String| if stopped.is_some() { None } else { self.measure(measure) };
+        let values = plan.measures.iter().map(value).collect();
         let skipped = self.session.skipped_steps().next().is_some();
-        Some(Outcome { values, broke: self.broke().map(str::to_owned), skipped })
-    }
-
-    /// The message of the error that ended the run early. Such a run has no metrics.
-    pub fn error(&self) -> Option<&str> {
-        self.session.cluster().error().map(|error| error.message.as_str())
+        Some(Outcome { values, broke: self.broke().map(str::to_owned), skipped, stopped })
     }
 
     fn broke(&mut self) -> Option<&'static str> {
@@ -253,15 +257,13 @@ impl Run {
 pub struct Results {
     /// The outcome of each job that has finished.
     outcomes: Vec<Option<Outcome>>,
-    /// The message of each job that ended with an error.
-    errors: BTreeMap<usize, String>,
     cells: usize,
     done: usize,
 }
 
 impl Results {
     pub fn new(sweep: &Sweep) -> Self {
-        Self { outcomes: vec![None; sweep.jobs()], errors: BTreeMap::new(), cells: sweep.cells(), done: 0 }
+        Self { outcomes: vec![None; sweep.jobs()], cells: sweep.cells(), done: 0 }
     }
 
     /// Records a job's outcome. Jobs may finish in any order, and a duplicate is ignored.
@@ -272,21 +274,17 @@ impl Results {
         }
     }
 
-    /// Records a job's [error](Run::error), in addition to its outcome.
-    pub fn add_error(&mut self, job: usize, message: String) {
-        self.errors.insert(job, message);
+    pub fn has_stopped_runs(&self) -> bool {
+        self.outcomes.iter().flatten().any(|outcome| outcome.stopped.is_some())
     }
 
-    pub fn has_errors(&self) -> bool {
-        !self.errors.is_empty()
-    }
-
-    /// A warning about the runs of a cell that its means leave out because of an error, if there are any.
-    pub fn error_warning(&self, sweep: &Sweep, cell: usize) -> Option<String> {
-        let mut errors = self.errors.iter().filter(|(job, _)| sweep.cell_of(**job) == cell);
-        let (&job, message) = errors.next()?;
+    /// A warning about the runs of a cell that its means leave out because they stopped early, if there are any.
+    pub fn stop_warning(&self, sweep: &Sweep, cell: usize) -> Option<String> {
+        let jobs = self.outcomes.iter().enumerate().skip(cell).step_by(self.cells.max(1));
+        let mut stopped = jobs.filter_map(|(job, outcome)| Some((job, outcome.as_ref()?.stopped.as_ref()?)));
+        let (job, reason) = stopped.next()?;
         let seed = sweep.scenario_of_job(job).seed;
-        Some(texts::runs_failed(sweep.words(cell), errors.count() + 1, sweep.plan.seeds, seed, message))
+        Some(texts::runs_stopped(sweep.words(cell), stopped.count() + 1, sweep.plan.seeds, seed, reason))
     }
 
     pub fn done(&self) -> usize {

@@ -117,8 +117,9 @@ texts! {
     count_of_measures(most, found) = "expected 1 to {most} metrics, but found {found}";
     no_such_metric(name, hint) = "this scenario has no metric “{name}”{hint}";
     LENGTH_OF_RUN = "a run has to last longer than 0, and at most a day";
-    runs_failed(settings, count, runs, seed, message) = "With {settings}, {count} of {runs} runs ended with an \
-        error, so the results leave them out. The first was seed {seed}: {message}";
+    runs_stopped(settings, count, runs, seed, reason) = "With {settings}, {count} of {runs} runs stopped early, so \
+        the results leave them out. The first was seed {seed}: {reason}";
+    reached_limit(at) = "it reached its event limit at {at}.";
     too_many_runs(runs, most) = "this sweep needs {runs} runs, but the limit is {most}";
     with_values(values, problem) = "with {values}: {problem}";
 

@@ -46,6 +46,7 @@ texts! {
     SWEEP_INTRO = "Choose a preset, or pick a parameter and run your own sweep.";
     skipped_a_step(settings, count, runs) = "With {settings}, {count} of {runs} runs skipped a step of the script, for example \
         because there was no leader to crash.";
+    unplayed_steps(steps) = "These runs end before the script does, so they leave out {steps}.";
     PRESETS = "Presets";
     LEAVE_PRESET = "Sweep my own settings";
     METRIC = "Metric";

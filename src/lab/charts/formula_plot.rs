@@ -149,7 +149,7 @@ pub fn of_sweep(
     });
     let x = if knob.unit.is_empty() { knob.title.clone() } else { format!("{}, {}", knob.title, knob.unit) };
     let across = axis_with_ticks(ticks.collect(), is_log, &x);
-    let key = if results.has_errors() { texts::MEAN_OF_COMPLETE_RUNS } else { texts::MEAN_OF_SEEDS };
+    let key = if results.has_stopped_runs() { texts::MEAN_OF_COMPLETE_RUNS } else { texts::MEAN_OF_SEEDS };
     let mut plot = lay_out(title, unit, across, &lines, key, formulas.into_iter().next());
     if !scenario.is_empty() {
         plot.figure.spoken.push_str(&texts::of_scenario(scenario));

@@ -116,11 +116,6 @@ pub enum Report {
         job: u32,
         outcome: Outcome,
     },
-    /// An error ended the run of a job early. Its [`Report::Job`] follows.
-    JobError {
-        job: u32,
-        message: String,
-    },
     Figures(Vec<Figure>),
     /// The rows so far.
     Modes {
@@ -361,13 +356,9 @@ impl Worker {
                     }];
                 };
                 let outcome = run.advance(sweep.plan(), SLICE);
-                let error = outcome
-                    .as_ref()
-                    .and(run.error())
-                    .map(|message| Report::JobError { job, message: message.to_owned() });
                 let run = if outcome.is_none() { Some((job, run)) } else { None };
                 self.task = Some(ActiveTask::Sweep { sweep, jobs, run });
-                error.into_iter().chain(outcome.map(|outcome| Report::Job { job, outcome })).collect()
+                Vec::from_iter(outcome.map(|outcome| Report::Job { job, outcome }))
             }
         }
     }

@@ -33,6 +33,8 @@ pub use step::{Step, StepAction};
 
 /// The format version of files and links. Later builds still read it.
 pub(crate) const VERSION: u64 = 1;
+/// How long a scenario plays by default, unless its last step is late: see [`Scenario::default_end`].
+pub const DEFAULT_LENGTH: Span = Span::from_s(10);
 
 /// Everything that determines a run.
 #[derive(Clone, Debug, PartialEq)]
@@ -229,6 +231,17 @@ impl Scenario {
     pub fn slowed_node_without_work(&self, step: &StepAction) -> Option<NodeId> {
         let StepAction::Do(Action::Slow(node, _)) = *step else { return None };
         (!self.nodes.get(node.index())?.takes_time()).then_some(node)
+    }
+
+    /// How long to play if the user doesn't say. It leaves the last step at least half of [`DEFAULT_LENGTH`] to take effect.
+    pub fn default_end(&self) -> Time {
+        let last = self.script.last().map(|step| step.at).filter(|at| at.0 > DEFAULT_LENGTH.0 / 2);
+        (last.unwrap_or(Time::ZERO) + DEFAULT_LENGTH).min(limits::TIME)
+    }
+
+    /// The indices of the steps that a run doesn't reach if it ends at this instant.
+    pub fn steps_after(&self, end: Time) -> std::ops::Range<usize> {
+        self.script.partition_point(|step| step.at <= end)..self.script.len()
     }
 
     /// Whether a node, a client or a site has this name.

@@ -15,20 +15,20 @@ use netsplit_sim::time::Time;
 use self::options::{CSV, ExportOptions, SHIVIZ};
 use crate::input::{ReadFile, open};
 use crate::reply::{Reply, did_you_mean, sentences};
+use crate::warnings;
 
 pub(crate) fn export(options: &ExportOptions, read: ReadFile<'_>) -> Result<Reply, String> {
     let source = &options.source;
     let mut shared = open(source, read)?;
+    let until = options.until.unwrap_or(shared.end());
     if let Some(seed) = options.seed {
         shared.scenario.seed = seed;
     }
     let session = Session::new(shared.scenario).map_err(|problems| sentences(source, &problems))?;
     let mut session = history_check::session_for(&options.format, session);
-    let stopped = match session.seek(options.until.unwrap_or(shared.until), u64::MAX) {
-        Progress::TraceFull => {
-            format!("{source}: the run stopped early, so the export ends at {}\n", session.now())
-        }
-        Progress::Reached | Progress::OutOfBudget => String::new(),
+    let warning = match session.seek(until, u64::MAX) {
+        Progress::TraceFull => warnings::stopped_early(&session, until),
+        Progress::Reached | Progress::OutOfBudget => warnings::unplayed_steps(session.scenario(), until),
     };
     let format = match options.format.as_str() {
         other @ (CSV | SHIVIZ) if options.key.is_some() => {
@@ -36,12 +36,11 @@ pub(crate) fn export(options: &ExportOptions, read: ReadFile<'_>) -> Result<Repl
         }
         CSV => {
             let table = session.metrics().csv(Series::Operations, Time::ZERO, Time::MAX);
-            return Ok(Reply { error: stopped, ..Reply::good(table) });
+            return Ok(Reply { error: warning, ..Reply::good(table) });
         }
         SHIVIZ => {
             let log = history_check::write(&mut session, SHIVIZ)?;
-            let error = log.left_out.lines().map(|note| format!("{source}: {note}\n")).collect();
-            return Ok(Reply { error, ..Reply::good(log.text) });
+            return Ok(Reply { error: warning, ..Reply::good(log.text) });
         }
         history => Format::find(history).expect("the arguments take no other"),
     };
@@ -50,7 +49,7 @@ pub(crate) fn export(options: &ExportOptions, read: ReadFile<'_>) -> Result<Repl
     let fitted = formats::fit(format, &observations, key);
     let text = formats::write(format, &fitted.observations)
         .map_err(|unsayable| format!("{source}: can't be written as {}: {unsayable}\n", format.title()))?;
-    let notes = fitted.notes.iter().map(|note| format!("{source}: {note}\n")).chain([stopped]).collect();
+    let notes = fitted.notes.iter().map(|note| format!("{source}: {note}\n")).chain([warning]).collect();
     Ok(Reply { error: notes, ..Reply::good(text) })
 }
 

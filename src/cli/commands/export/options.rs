@@ -17,7 +17,7 @@ pub(crate) struct ExportOptions {
     /// Use this random seed.
     #[arg(long, value_name = "N")]
     pub(crate) seed: Option<u64>,
-    /// End time, such as 3s [default: 10s or the link's].
+    /// End time, such as 3s (see below).
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub(crate) until: Option<Time>,
     /// Export only this key, such as k1.

@@ -5,7 +5,7 @@
 //! `null`; `full`, whether the record filled up before the instant; `metrics`, an object of numbers by name, `null` where
 //! there was nothing to measure; and `verdicts` ([`crate::verdict`]), each with `promised`: whether the protocol guarantees it,
 //! given the settings and the faults of this run. `skipped_steps` has the numbers, from 1, of the steps that were
-//! skipped. If a script failed, `script_error` has its `node`, `line` and `message`. With `--window`, also `window`: `from_ns`, `to_ns` and its `metrics`. With `--explain`, see [`explain`].
+//! skipped, and `unplayed_steps` those of the steps after the end. If a script failed, `script_error` has its `node`, `line` and `message`. With `--window`, also `window`: `from_ns`, `to_ns` and its `metrics`. With `--explain`, see [`explain`].
 
 mod explain;
 mod membership;
@@ -35,7 +35,7 @@ use crate::arguments::spelled;
 use crate::commands::sweep;
 use crate::input::{ReadFile, open};
 use crate::reply::{Reply, heading, sentences, table, wrapped};
-use crate::{json, verdict};
+use crate::{json, verdict, warnings};
 
 const MAIN_METRICS: [&str; 14] = [
     "operations",
@@ -66,6 +66,8 @@ const METERS: [&str; 6] = [
 ];
 /// The most steps that the summary lists.
 const STEPS_SHOWN: usize = 6;
+/// The exit code if `--fail-on` found nothing in a run that stopped at a limit.
+const INCONCLUSIVE: u8 = 2;
 
 struct Played {
     session: Session,
@@ -80,8 +82,8 @@ struct Played {
 
 pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, String> {
     let mut shared = open(&options.source, read)?;
-    let until = window::until(options.until, shared.until, options.window)?;
-    let changed = options.seed.is_some() || !options.set.is_empty() || until != shared.until;
+    let until = window::until(options.until, shared.end(), options.window)?;
+    let changed = options.seed.is_some() || !options.set.is_empty() || until != shared.opens_at();
     let told = shared.hash.filter(|_| !changed);
     if let Some(seed) = options.seed {
         shared.scenario.seed = seed;
@@ -95,8 +97,20 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
         .with_thinning();
     let (leaders, full) = play(&mut session, until);
     let replay = told.map(|told| if told == session.hash() { "verified" } else { "differs" });
-    let fails = options.fail_on.as_deref().is_some_and(|on| fails(&mut session, on));
-    let fails = fails || session.cluster().error().is_some();
+    let fail_on = options.fail_on.as_deref();
+    let fails = fail_on.is_some_and(|on| fails(&mut session, on) || full && on == "unknown");
+    let code = if fails || session.cluster().error().is_some() || replay == Some("differs") {
+        1
+    } else if full && fail_on.is_some() {
+        INCONCLUSIVE
+    } else {
+        0
+    };
+    let warning = if full {
+        warnings::stopped_early(&session, until)
+    } else {
+        warnings::unplayed_steps(session.scenario(), until)
+    };
     let mut played = Played { session, replay, full, leaders, window: options.window };
     let out = if let Some((wanted, scenario)) = options.explain.as_deref().zip(scenario) {
         explain::explain(&played.session, scenario, wanted, options.json)?
@@ -108,9 +122,9 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
         played.summary(options.metrics)
     };
     let is_numbered = played.session.scenario().has_numbered_messages();
-    let error =
+    let notice =
         if shared.is_earlier { wrapped(&describe::earlier_version(is_numbered), 0) } else { String::new() };
-    Ok(Reply { code: u8::from(fails || replay == Some("differs")), out, error })
+    Ok(Reply { code, out, error: notice + &warning })
 }
 
 /// Whether one of the verdicts is such as `--fail-on` says.
@@ -206,6 +220,7 @@ impl Played {
             "replay": replay,
             "full": full,
             "skipped_steps": session.skipped_steps().map(|step| step + 1).collect::<Vec<_>>(),
+            "unplayed_steps": session.scenario().steps_after(session.now()).map(|step| step + 1).collect::<Vec<_>>(),
             "metrics": metrics,
             "verdicts": verdicts,
         });
@@ -317,13 +332,10 @@ impl Played {
             Some(_) => ", DIFFERENT FROM THE SHARED RUN",
             None => "",
         };
-        let full = match self.session.cluster().error() {
-            Some(error) => {
-                let error = netsplit_scripting::describe_error(error, self.session.names());
-                wrapped(&format!("The run stopped early, because {error}"), 0)
-            }
-            None if self.full => "The run stopped early, because it reached its event limit.\n".to_owned(),
-            None => String::new(),
+        let full = if self.full || session.cluster().error().is_some() {
+            wrapped(&format!("The run stopped early, because {}", warnings::stop_reason(session)), 0)
+        } else {
+            String::new()
         };
         let flaw = session
             .flaw_so_far()

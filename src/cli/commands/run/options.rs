@@ -4,7 +4,7 @@ use clap::builder::PossibleValuesParser;
 use netsplit_scenario::metrics::meters::Window;
 use netsplit_sim::time::Time;
 
-use crate::arguments::{checks, time};
+use crate::arguments::{DEFAULT_END, checks, time};
 use crate::reply::wrapped;
 
 #[derive(Clone, Debug, PartialEq, Eq, clap::Args)]
@@ -18,7 +18,7 @@ pub(crate) struct RunOptions {
     /// Change a setting, such as acks=0 (see sweep).
     #[arg(long, value_name = "NAME=VALUE")]
     pub(crate) set: Vec<String>,
-    /// End time, such as 3s [default: 10s or the link's].
+    /// End time, such as 3s (see below).
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub(crate) until: Option<Time>,
     /// Also measure a time window, such as 5s..10s.
@@ -55,11 +55,13 @@ Examples:
   netsplit run my.toml --explain slowest       where one request's time went
   netsplit run 'https://…/#/lab/3.abc…'        replay a shared link
 
+{DEFAULT_END}
+
 Exit code 1: a result matches --fail-on, or a shared run replayed differently.
   --fail-on guaranteed   the protocol violates a guarantee (alias: promised)
   --fail-on violated     any check fails, guaranteed or not (alias: broken)
   --fail-on unknown      any check fails or is inconclusive
-{}",
+{}Exit code 2: no result matches --fail-on, but the run stopped at a limit.",
         wrapped(
             &format!(
                 "--fail-on also takes the name of one check: {}.",

@@ -16,7 +16,7 @@ use self::options::SweepOptions;
 use crate::arguments::spelled;
 use crate::input::{ReadFile, open};
 use crate::reply::{Reply, did_you_mean, heading, table};
-use crate::{Watcher, json, threads};
+use crate::{Watcher, json, threads, warnings};
 
 /// The events of a slice. Nothing here needs a slice to end early.
 const SLICE: u64 = 1_000_000;
@@ -27,18 +27,15 @@ pub(crate) fn sweep(
     watcher: Watcher<'_>,
 ) -> Result<Reply, String> {
     let shared = open(&options.source, read)?;
+    let until = options.until.unwrap_or(shared.end());
     let scenario = shared.scenario;
     let axes: Vec<&String> = options.vary.iter().chain(&options.lines).collect();
     if axes.is_empty() {
         return Ok(Reply::good(choices(&scenario)));
     }
     let axes = axes.into_iter().map(|text| axis(text, &scenario)).collect::<Result<_, _>>()?;
-    let plan = Plan {
-        axes,
-        seeds: options.seeds,
-        until_ns: options.until.unwrap_or(shared.until).0,
-        measures: options.measure.clone(),
-    };
+    let plan = Plan { axes, seeds: options.seeds, until_ns: until.0, measures: options.measure.clone() };
+    let mut error = warnings::unplayed_steps(&scenario, until);
     let sweep = Sweep::new(scenario, plan).map_err(|problem| format!("{problem}\n"))?;
     let results = play(&sweep, options.threads, watcher);
     let broken = broken(options, &sweep, &results);
@@ -49,9 +46,9 @@ pub(crate) fn sweep(
     } else {
         as_table(&sweep, &results) + &as_commands(&sweep, &broken)
     };
-    let mut error = skip_warnings(&sweep, &results);
-    let failures = (0..sweep.cells()).filter_map(|cell| results.error_warning(&sweep, cell));
-    error.extend(failures.map(|warning| format!("warning: {warning}\n")));
+    error.push_str(&skip_warnings(&sweep, &results));
+    let stopped = (0..sweep.cells()).filter_map(|cell| results.stop_warning(&sweep, cell));
+    error.extend(stopped.map(|warning| format!("warning: {warning}\n")));
     Ok(Reply { error, ..Reply::good(out) })
 }
 
@@ -136,13 +133,11 @@ fn play(sweep: &Sweep, threads: Option<usize>, watcher: Watcher<'_>) -> Results 
     // Every cell's scenario was checked, so a run begins.
     let play = |job| {
         let mut run = sweep.begin(job)?;
-        let outcome = std::iter::repeat_with(|| run.advance(sweep.plan(), SLICE)).flatten().next()?;
-        Some((outcome, run.error().map(str::to_owned)))
+        std::iter::repeat_with(|| run.advance(sweep.plan(), SLICE)).flatten().next()
     };
-    threads::share(sweep.jobs(), threads, play, |job, played| {
-        if let Some((outcome, error)) = played {
+    threads::share(sweep.jobs(), threads, play, |job, outcome| {
+        if let Some(outcome) = outcome {
             results.add(job, outcome);
-            error.into_iter().for_each(|message| results.add_error(job, message));
         }
         (watcher.progress)(&format!("{} of {} runs", results.done(), sweep.jobs()));
         true
@@ -280,7 +275,7 @@ name = \"c1\"
         let file = SCENARIO.replace("\"primary-backup\"", "'script'\nsource = 'throw new Error(`oops`)'");
         let words = ["sweep", "a.toml", "--vary", "base_ms=1", "--seeds", "2", "--threads", "1"];
         let error = crate::tests::with_files(&words, &[("a.toml", &file)]).error;
-        assert!(error.contains("2 of 2 runs ended with an error") && error.contains("oops"), "{error}");
+        assert!(error.contains("2 of 2 runs stopped early") && error.contains("oops"), "{error}");
     }
 
     #[test]

@@ -28,7 +28,7 @@ pub(crate) struct SweepOptions {
     /// Runs per value.
     #[arg(long, value_name = "N", default_value = "10")]
     pub(crate) seeds: u16,
-    /// End time, such as 3s [default: 10s or the link's].
+    /// End time, such as 3s (see below).
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub(crate) until: Option<Time>,
     /// Parallel runs [default: one per core].

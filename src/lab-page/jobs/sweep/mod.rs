@@ -131,7 +131,7 @@ fn runs(handle: &Handle, form: &ParameterSweep, runs: &SweepRuns) -> Html {
         let speed = units::grouped(libm::round(done as f64 * length / seconds.max(1e-3)));
         texts::runs_took(of, length, units::three_digits(seconds), speed)
     };
-    let plot = plot(form, runs);
+    let (plot, unplayed) = (plot(form, runs), runs.sweep.unplayed_steps());
     if plot.is_none() {
         status.push_str(texts::RUN_AGAIN);
     }
@@ -144,15 +144,16 @@ fn runs(handle: &Handle, form: &ParameterSweep, runs: &SweepRuns) -> Html {
                 <span class="small" data-control="sweep-status">{ status }</span>
                 if done > 0 && runs.busy == 0 { { link("sweep-csv", texts::SAVE_ALL_METRICS, handle.press(|lab, _| lab.sweep.save(&mut lab.workspace.out))) } }
             </p>
-            { for (0..runs.sweep.cells()).filter_map(|cell| failed_runs(runs, cell)) }
+            if unplayed > 0 { <p class="small">{ texts::unplayed_steps(units::count(unplayed as u64, "step")) }</p> }
+            { for (0..runs.sweep.cells()).filter_map(|cell| stopped_runs(runs, cell)) }
             { for (0..runs.sweep.cells()).filter_map(|cell| skipped_steps(runs, cell)) }
             { violations(handle, runs) }
         </>
     }
 }
 
-fn failed_runs(runs: &SweepRuns, cell: usize) -> Option<Html> {
-    let warning = runs.results.error_warning(&runs.sweep, cell)?;
+fn stopped_runs(runs: &SweepRuns, cell: usize) -> Option<Html> {
+    let warning = runs.results.stop_warning(&runs.sweep, cell)?;
     Some(html! { <p class="problem" data-control="sweep-failed">{ warning }</p> })
 }
 

@@ -22,6 +22,9 @@ use crate::workspace::Workspace;
 
 /// The maximum number of values of the second parameter, because each has a line in the chart.
 const LINES: usize = 4;
+/// The form starts with the length of the lab's run, within these bounds, unless that would leave out a step of the script.
+const SHORTEST: Time = Time(2_000_000_000);
+const LONGEST: Time = Time(20_000_000_000);
 /// The seeds and the seconds per run of a preset: enough for narrow intervals, and few enough to finish in a moment.
 const PRESET_SIZE: [&str; 2] = ["10", "5"];
 /// A saturated cluster is slow to simulate, and its throughput hardly depends on the seed.
@@ -177,8 +180,9 @@ impl ParameterSweep {
         }
         let is_first = self.of.replace(session.scenario().clone()).is_none();
         if is_first {
-            let seconds = (session.horizon().as_ms() / 1_000.0).clamp(2.0, 20.0);
-            self.seconds = libm::ceil(seconds).to_string();
+            let (scenario, played) = (session.scenario(), session.horizon().clamp(SHORTEST, LONGEST));
+            let end = if scenario.steps_after(played).is_empty() { played } else { scenario.default_end() };
+            self.seconds = libm::ceil(end.as_ms() / 1_000.0).to_string();
             (self.seeds, self.measure) = ("10".to_owned(), "write.p50_ms".to_owned());
         }
         self.leave_preset();
@@ -321,7 +325,6 @@ impl ParameterSweep {
         runs.took_ms = now_ms - runs.began_ms;
         match report {
             Report::Job { job, outcome } => runs.results.add(job as usize, outcome),
-            Report::JobError { job, message } => runs.results.add_error(job as usize, message),
             Report::Done => {
                 runs.busy -= 1;
                 if runs.busy == 0 {

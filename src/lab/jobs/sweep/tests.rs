@@ -108,3 +108,21 @@ fn flat_throughput_is_explained_and_rises_with_a_capacity_and_shards() {
     let rates = curve(&lab.sweep.runs().expect("it has started").sweep);
     assert!(rates.len() == 6 && rates.windows(2).all(|pair| pair[1] > pair[0] + 100.0), "{rates:?}");
 }
+
+#[test]
+fn a_sweep_reaches_the_last_step_unless_it_is_shortened() {
+    let file = "protocol = { name = 'quorum' }
+        nodes = [{ name = 'a' }, { name = 'b' }, { name = 'c' }]
+        clients = [{ name = 'app' }]
+        script = [{ at = '25s', action = 'crash', node = 'b' }]";
+    let mut lab = example(WELCOME);
+    assert!(lab.load(netsplit_scenario::format::text::parse(file).expect("it is valid")));
+    let run = &lab.workspace.runs[Side::A];
+    lab.sweep.fit(&run.session);
+    assert_eq!(lab.sweep.seconds(), "35");
+    for (seconds, unplayed) in [("25", 0), ("24", 1)] {
+        lab.sweep.fill(run, "sweep-seconds", seconds.to_owned());
+        lab.sweep.start(run, 1, 0.0, &mut lab.workspace.out);
+        assert_eq!(lab.sweep.runs().expect("it has started").sweep.unplayed_steps(), unplayed);
+    }
+}

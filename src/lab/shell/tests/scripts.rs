@@ -311,6 +311,6 @@ fn a_sweep_of_many_scripted_nodes_uses_fewer_workers_and_reports_errors() {
         lab.on_report(JobQueue::Sweep(0), report);
     }
     let runs = lab.sweep.runs().expect("it has started");
-    let warning = runs.results.error_warning(&runs.sweep, 0).expect("a run failed");
+    let warning = runs.results.stop_warning(&runs.sweep, 0).expect("a run failed");
     assert!(warning.contains("1 of 8 runs") && warning.contains("oops"), "{warning}");
 }
