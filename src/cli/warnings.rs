@@ -8,6 +8,9 @@ use crate::arguments::spelled;
 
 /// For a run that a limit or a script's error has stopped before `until`.
 pub(crate) fn stopped_early(session: &Session, until: Time) -> String {
+    if session.now() >= until {
+        return String::new();
+    }
     let (now, until, reason) = (units::playhead(session.now()), spelled(until), stop_reason(session));
     format!("warning: the run stopped early, at {now} instead of {until}, because {reason}\n")
 }

@@ -97,6 +97,9 @@ pub trait Portable: Protocol<Settings: Guarantees> {
     /// the membership on its disk.
     fn set_membership(&mut self, _membership: Membership) {}
 
+    /// Tells a supervised replica whether its node hasn't heard the controller for the failure timeout.
+    fn set_isolated(&mut self, _is_isolated: bool) {}
+
     /// A new epoch has begun.
     fn on_membership(&mut self, _context: &mut Context<'_, Self>) {}
 

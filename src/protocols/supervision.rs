@@ -23,7 +23,7 @@ pub struct Supervision {
 pub enum Rule {
     /// The most up-to-date backup replaces a failed primary.
     AnyBackup,
-    /// The primary proposes the members, and only a member replaces it. If none is running, an unclean election takes any backup.
+    /// The primary proposes the members, and a failed one is taken out. Only a member replaces the primary. If none is running, an unclean election takes any backup.
     InSync { allows_unclean: bool },
     /// A failed member is taken out, and a replica that returns is added at the end.
     Chain,

@@ -41,6 +41,7 @@ impl protocol::Message for Message {
 
     fn label(&self) -> Label {
         Label {
+            is_urgent: false,
             kind: self.label,
             bytes: HEADER_BYTES + self.body.as_ref().map_or(0, |body| body.len() as u32),
             op: self.op,

@@ -45,7 +45,8 @@ use crate::observe::service::RecordedSurvey;
 use crate::observe::stamp::Stamps;
 use crate::observe::watch;
 use crate::protocol::{
-    About, Configuration, Effects, Environment, HandlerError, Joining, Protocol, TimerId, TimerSlots, Token,
+    About, Configuration, Effects, Environment, HandlerError, Joining, Links, Protocol, TimerId, TimerSlots,
+    Token,
 };
 use crate::queue::{Due, Queue};
 use crate::replicas::{Replicas, ReplicasOf, Task};
@@ -73,6 +74,8 @@ pub struct Cluster {
     /// Actions that had no effect, by event.
     idle: Vec<EventId>,
     effects: Effects,
+    /// Whether the handlers that run now share the next flush.
+    is_grouping: bool,
     about: Rc<dyn Fn() -> About>,
     /// Whether some node can't hold everything.
     has_limits: bool,
@@ -106,7 +109,8 @@ struct State {
     /// By flight slot: the progress of each queued message.
     services: Vec<Service>,
     retried_writes: u32,
-    has_duplicated: bool,
+    /// When the network last duplicated a message.
+    duplicated_at: Option<Time>,
     has_failed_over_between_sites: bool,
     health_checks: health_checks::HealthChecks,
     keys: u32,
@@ -233,7 +237,7 @@ impl Cluster {
                 inherited_cuts: Vec::new(),
                 services: Vec::new(),
                 retried_writes: 0,
-                has_duplicated: false,
+                duplicated_at: None,
                 has_failed_over_between_sites: false,
                 health_checks: health_checks::HealthChecks::default(),
                 keys: setup.keys,
@@ -254,6 +258,7 @@ impl Cluster {
             milestone_limit: milestone::limit(setup.nodes.len()),
             idle: Vec::new(),
             effects: Effects::default(),
+            is_grouping: false,
             about: Rc::new(about),
             has_limits: setup.nodes.iter().any(|node| node.holds > 0),
             control_kinds: Rc::from([]),
@@ -426,7 +431,7 @@ impl Cluster {
 
     /// Whether the network has duplicated any message.
     pub fn has_duplicated(&self) -> bool {
-        self.state.has_duplicated
+        self.state.duplicated_at.is_some()
     }
 
     /// How often a client sent a write again after a timeout.
@@ -519,9 +524,9 @@ impl Cluster {
             }
             let Some(&Work::Message { slot }) = node.line.get(node.at_work) else {
                 // Anything else takes no time, but it too has to wait for the disk.
-                let work = if node.held.is_none() { node.line.remove(node.at_work) } else { None };
+                let work = if node.waits_for_disk() { None } else { node.line.remove(node.at_work) };
                 let Some(work) = work else { return };
-                self.handle(id, work);
+                self.handle_when_flushed(id, work);
                 continue;
             };
             let Flight { message, sent_event, .. } = self.state.flights[slot as usize];
@@ -557,12 +562,12 @@ impl Cluster {
         }
     }
 
-    /// Handles the messages that took long enough. While the disk works for one of them the others wait, because no handler
-    /// may see what a crash can still take back.
+    /// Handles the messages that took long enough. While the disk works for one of them the others wait, because a flush
+    /// covers only what was written before it began.
     fn finish(&mut self, id: NodeId) {
         loop {
             let node = &mut self.state.nodes[id.index()];
-            let slot = if node.held.is_none() { node.finished.pop_front() } else { None };
+            let slot = if node.waits_for_disk() { None } else { node.finished.pop_front() };
             let Some(done) = slot else { return };
             let is_it = |work: &Work| matches!(work, Work::Message { slot } if *slot == done);
             let place = node.line.iter().position(is_it).expect("what a node works on is in its line");
@@ -571,8 +576,13 @@ impl Cluster {
             let operations =
                 self.state.flights[done as usize].payload.as_ref().map_or(0, Payload::operations);
             self.note(id, ActivityKind::Served { place: place as u16, operations });
-            self.handle(id, work);
+            self.handle_when_flushed(id, work);
         }
+    }
+
+    fn handle_when_flushed(&mut self, id: NodeId, work: Work) {
+        let node = &mut self.state.nodes[id.index()];
+        if node.is_flushing { node.ready.push_back(work) } else { self.handle(id, work) }
     }
 
     fn handle(&mut self, id: NodeId, work: Work) {
@@ -662,6 +672,7 @@ impl Cluster {
             event: cause,
             history: &self.history,
             roster: &self.state.membership.roster,
+            links: Links { network: &self.state.network, now: self.state.now, from: id, members: None },
             random: &mut node.random,
             effects: &mut self.effects,
             timer_slots: &mut self.state.timer_slots,

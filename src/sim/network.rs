@@ -2,7 +2,8 @@
 //! distance, and faults.
 //!
 //! One-way delay = light over the path + base + jitter + bytes / bandwidth. Messages are datagrams: with
-//! jitter they may overtake each other, as on any routed network.
+//! jitter they may overtake each other, as on any routed network. With a bandwidth they leave in order, except that
+//! [urgent](Label::is_urgent) ones go first. The time that those take delays only the messages that are sent after them.
 //!
 //! A measured round trip replaces light and base. It describes two places, so other links between them share it: those of
 //! the clients next to its nodes, and all links between its two sites.
@@ -13,6 +14,7 @@ use std::rc::Rc;
 
 use crate::collections::node_set::Nodes;
 use crate::ids::{ClientId, Endpoint, EndpointKind, NodeId, SiteId};
+use crate::protocol::Label;
 use crate::random::{Purpose, Random, stream};
 use crate::setup::{FIBRE_KM_PER_MS, Home, LinkQuality, Position, REORDER_WINDOW, Setup};
 use crate::sites::{Coordinates, SiteMap};
@@ -51,7 +53,7 @@ struct Measured {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Passage {
     Lost(DropCause),
-    Arrives { at: Time, again: Option<Time> },
+    Arrives { leaves: Time, at: Time, again: Option<Time> },
 }
 
 #[derive(Clone, Debug)]
@@ -72,6 +74,8 @@ pub(crate) struct Network {
     quality: Rc<LinkQuality>,
     /// In the order in which they were made.
     links: Vec<Link>,
+    /// Like a link's `free_at`, for its urgent messages alone. It grows only for links with a bandwidth.
+    urgent_free_at: Vec<Time>,
     /// For every ordered pair of endpoints, its place in `links`, counted from 1; 0 if it was not made yet.
     places: Vec<u32>,
     /// How many links are cut or have a quality of their own.
@@ -93,6 +97,7 @@ impl Network {
             measured: Vec::new(),
             quality: Rc::new(setup.network),
             links: Vec::new(),
+            urgent_free_at: Vec::new(),
             places: vec![0; positions.len() * positions.len()],
             odd: 0,
             positions,
@@ -126,12 +131,17 @@ impl Network {
     }
 
     fn link_mut(&mut self, from: Endpoint, to: Endpoint) -> &mut Link {
+        let place = self.place(from, to);
+        &mut self.links[place]
+    }
+
+    /// A link's index in `links`. This makes the link if necessary.
+    fn place(&mut self, from: Endpoint, to: Endpoint) -> usize {
         let pair = self.pair(from, to);
         if self.places[pair] == 0 {
             self.make(from, to);
         }
-        let place = self.places[pair] as usize - 1;
-        &mut self.links[place]
+        self.places[pair] as usize - 1
     }
 
     #[cold]
@@ -341,7 +351,7 @@ impl Network {
     }
 
     pub(crate) fn cut(&mut self, from: Endpoint, to: Endpoint) {
-        self.change(from, to, |link| link.cut = true);
+        self.change(from, to, |link| (link.cut, link.free_at) = (true, Time::ZERO));
     }
 
     pub(crate) fn heal(&mut self, from: Endpoint, to: Endpoint) {
@@ -401,9 +411,25 @@ impl Network {
         self.links.len() * size_of::<Link>() + self.places.len() * size_of::<u32>()
     }
 
-    /// Decides what happens to a message of this size.
-    pub(crate) fn send(&mut self, from: Endpoint, to: Endpoint, bytes: u32, now: Time) -> Passage {
-        let link = self.link_mut(from, to);
+    /// How long a link still needs for the messages that it has been given.
+    pub(crate) fn send_queue(&self, from: Endpoint, to: Endpoint, now: Time) -> Span {
+        self.link(from, to).map_or(Span::ZERO, |link| link.free_at.since(now))
+    }
+
+    /// The links that have a queue, each with its bandwidth.
+    pub(crate) fn busy_links(&self, now: Time) -> Vec<(Endpoint, Endpoint, u64)> {
+        let busy = self.links.iter().filter(|link| link.free_at > now);
+        busy.map(|link| (link.from, link.to, link.quality.bandwidth)).collect()
+    }
+
+    pub(crate) fn set_send_queue(&mut self, from: Endpoint, to: Endpoint, free_at: Time) {
+        self.link_mut(from, to).free_at = free_at;
+    }
+
+    /// Decides what happens to a message.
+    pub(crate) fn send(&mut self, from: Endpoint, to: Endpoint, label: Label, now: Time) -> Passage {
+        let place = self.place(from, to);
+        let link = &mut self.links[place];
         if link.cut {
             return Passage::Lost(DropCause::Cut);
         }
@@ -412,10 +438,16 @@ impl Network {
             return Passage::Lost(DropCause::Loss);
         }
         let mut leaves = now;
-        let nanoseconds = u64::from(bytes).saturating_mul(1_000_000_000);
+        let nanoseconds = u64::from(label.bytes).saturating_mul(1_000_000_000);
         if let Some(transmission) = nanoseconds.checked_div(link.quality.bandwidth) {
             leaves = now.max(link.free_at) + Span(transmission);
-            link.free_at = leaves;
+            let all_free_at = std::mem::replace(&mut link.free_at, leaves);
+            if label.is_urgent {
+                self.urgent_free_at.resize(self.urgent_free_at.len().max(place + 1), Time::ZERO);
+                // A cut or a new bandwidth may have shortened the queue.
+                leaves = now.max(self.urgent_free_at[place].min(all_free_at)) + Span(transmission);
+                self.urgent_free_at[place] = leaves;
+            }
         }
         let arrival = |link: &mut Link| {
             // At least a nanosecond, so that nothing arrives at the instant that it was sent.
@@ -427,7 +459,7 @@ impl Network {
         };
         let at = arrival(link);
         let again = if link.random.chance(link.quality.duplicate) { Some(arrival(link)) } else { None };
-        Passage::Arrives { at, again }
+        Passage::Arrives { leaves, at, again }
     }
 }
 
@@ -473,8 +505,8 @@ mod tests {
         let mut network =
             network(LinkQuality { base: Span::from_us(250), stretch: 1.2, ..LinkQuality::default() });
         // 2,000 km x 1.2 / 200 km per ms = 12 ms, + .25 ms.
-        let arrives = Passage::Arrives { at: Time(12_250_000), again: None };
-        assert_eq!(network.send(A.into(), B.into(), 100, Time::ZERO), arrives);
+        let arrives = Passage::Arrives { leaves: Time::ZERO, at: Time(12_250_000), again: None };
+        assert_eq!(network.send(A.into(), B.into(), Label::plain(0, 100), Time::ZERO), arrives);
         network.move_to(B.into(), Position { x_km: 1_000, y_km: 0 });
         assert_eq!(network.floor(A.into(), B.into()), Span::from_us(6_250));
         assert_eq!(network.floor(B.into(), A.into()), Span::from_us(6_250));
@@ -488,18 +520,42 @@ mod tests {
             Passage::Arrives { at, .. } => at,
             Passage::Lost(_) => panic!("nothing loses messages here"),
         };
-        let first = at(network.send(A.into(), B.into(), 1_000, Time::ZERO));
-        let second = at(network.send(A.into(), B.into(), 1_000, Time::ZERO));
+        let first = at(network.send(A.into(), B.into(), Label::plain(0, 1_000), Time::ZERO));
+        let second = at(network.send(A.into(), B.into(), Label::plain(0, 1_000), Time::ZERO));
         assert_eq!(first, Time::ZERO + Span::from_ms(11));
         assert_eq!(second.since(first), Span::from_ms(1));
+    }
+
+    #[test]
+    fn urgent_messages_overtake_a_queue_and_a_cut_empties_it() {
+        let mut network =
+            network(LinkQuality { base: Span::ZERO, bandwidth: 1_000, ..LinkQuality::default() });
+        let (large, urgent) = (Label::plain(0, 5_000), Label::plain(0, 10).urgent());
+        let arrivals =
+            [large, urgent, urgent, large].map(|label| network.send(A.into(), B.into(), label, Time::ZERO));
+        let at = |ms| Time::ZERO + Span::from_ms(ms);
+        let expected = [5_000, 10, 20, 10_020].map(|ms| Passage::Arrives {
+            leaves: at(ms),
+            at: at(ms + 10),
+            again: None,
+        });
+        assert_eq!(arrivals, expected);
+        network.cut(A.into(), B.into());
+        assert_eq!(network.send_queue(A.into(), B.into(), Time::ZERO), Span::ZERO);
     }
 
     #[test]
     fn a_one_way_cut_leaves_the_other_way() {
         let mut network = network(LinkQuality::default());
         network.cut(A.into(), B.into());
-        assert_eq!(network.send(A.into(), B.into(), 1, Time::ZERO), Passage::Lost(DropCause::Cut));
-        assert!(matches!(network.send(B.into(), A.into(), 1, Time::ZERO), Passage::Arrives { .. }));
+        assert_eq!(
+            network.send(A.into(), B.into(), Label::plain(0, 1), Time::ZERO),
+            Passage::Lost(DropCause::Cut)
+        );
+        assert!(matches!(
+            network.send(B.into(), A.into(), Label::plain(0, 1), Time::ZERO),
+            Passage::Arrives { .. }
+        ));
     }
 
     #[test]
@@ -508,7 +564,7 @@ mod tests {
         let mut network = network(quality);
         let (mut lost, mut twice) = (0, 0);
         for _ in 0..20_000 {
-            match network.send(A.into(), B.into(), 1, Time::ZERO) {
+            match network.send(A.into(), B.into(), Label::plain(0, 1), Time::ZERO) {
                 Passage::Lost(_) => lost += 1,
                 Passage::Arrives { again, .. } => twice += u32::from(again.is_some()),
             }
@@ -523,7 +579,9 @@ mod tests {
         let floor = network.floor(A.into(), B.into());
         let mut late = 0;
         for _ in 0..10_000 {
-            let Passage::Arrives { at, .. } = network.send(A.into(), B.into(), 1, Time::ZERO) else {
+            let Passage::Arrives { at, .. } =
+                network.send(A.into(), B.into(), Label::plain(0, 1), Time::ZERO)
+            else {
                 panic!("nothing loses messages here");
             };
             let more = at.since(Time::ZERO + floor);
@@ -539,7 +597,9 @@ mod tests {
         let mut network = network(LinkQuality { jitter, ..LinkQuality::default() });
         let floor = network.floor(A.into(), B.into());
         for _ in 0..1_000 {
-            let Passage::Arrives { at, .. } = network.send(A.into(), B.into(), 1, Time::ZERO) else {
+            let Passage::Arrives { at, .. } =
+                network.send(A.into(), B.into(), Label::plain(0, 1), Time::ZERO)
+            else {
                 panic!("nothing loses messages here");
             };
             assert!(at.since(Time::ZERO) >= floor);
@@ -555,9 +615,9 @@ mod tests {
         early.cut(A.into(), B.into());
         early.heal_all();
         for _ in 0..10 {
-            late.send(B.into(), A.into(), 1, Time::ZERO);
+            late.send(B.into(), A.into(), Label::plain(0, 1), Time::ZERO);
         }
-        let send = |network: &mut Network| network.send(A.into(), B.into(), 1, Time::ZERO);
+        let send = |network: &mut Network| network.send(A.into(), B.into(), Label::plain(0, 1), Time::ZERO);
         assert_eq!([0; 10].map(|_| send(&mut early)), [0; 10].map(|_| send(&mut late)));
     }
 
@@ -565,7 +625,7 @@ mod tests {
     fn only_links_that_differ_are_told() {
         let mut network = network(LinkQuality::default());
         let slow = LinkQuality { base: Span::from_ms(9), ..LinkQuality::default() };
-        network.send(B.into(), A.into(), 1, Time::ZERO);
+        network.send(B.into(), A.into(), Label::plain(0, 1), Time::ZERO);
         assert_eq!(network.odd().count(), 0);
         network.set_quality(A.into(), B.into(), slow);
         network.cut(A.into(), B.into());

@@ -50,8 +50,11 @@ pub(crate) struct Node {
     pub(crate) at_work: usize,
     /// The slots of those that took long enough, but can't be handled before the disk is done.
     pub(crate) finished: VecDeque<u32>,
-    /// A handler's effects and cause, kept until the disk is done.
-    pub(crate) held: Option<(EventId, Box<Effects>)>,
+    /// With group commit, such work leaves the line and waits here, so that it doesn't occupy a worker.
+    pub(crate) ready: VecDeque<Work>,
+    /// The causes and effects of handlers, in order, kept until the disk is done.
+    pub(crate) held: Vec<(EventId, Effects)>,
+    pub(crate) is_flushing: bool,
     /// How long its workers were busy, on average.
     pub(crate) worked: Span,
     pub(crate) random: Random,
@@ -82,7 +85,9 @@ impl Node {
             line: VecDeque::new(),
             at_work: 0,
             finished: VecDeque::new(),
-            held: None,
+            ready: VecDeque::new(),
+            held: Vec::new(),
+            is_flushing: false,
             worked: Span::ZERO,
             random: stream(setup.seed, Purpose::Node, id.0, 0),
             stamp: Stamp::default(),
@@ -100,7 +105,17 @@ impl Node {
 
     /// Whether every worker has a message, or waits for the disk.
     pub(crate) fn is_busy(&self) -> bool {
-        self.at_work + usize::from(self.held.is_some()) >= usize::from(self.setup.workers)
+        self.at_work + usize::from(self.waits_for_disk()) >= usize::from(self.setup.workers)
+    }
+
+    /// Whether a worker waits for the disk.
+    pub(crate) fn waits_for_disk(&self) -> bool {
+        self.is_flushing && !self.setup.group_commit
+    }
+
+    /// Everything that it has received and not handled yet.
+    pub(crate) fn pending(&self) -> impl Iterator<Item = &Work> {
+        self.ready.iter().chain(&self.line)
     }
 
     /// One of its workers is busy for this long.

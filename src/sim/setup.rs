@@ -83,6 +83,8 @@ pub struct NodeSetup {
     pub hiccup_times: u32,
     /// How long it waits for its disk each time the protocol must make state durable.
     pub fsync: Span,
+    /// Whether its workers continue during a flush, and their writes then share the next one. If not, each write has its own.
+    pub group_commit: bool,
     /// Whether its disk survives a crash. If not, every crash is a wipe.
     pub persistent: bool,
     /// How far its clock is ahead of true time (negative: behind), in nanoseconds.
@@ -110,6 +112,7 @@ impl Default for NodeSetup {
             hiccup_share: 0.0,
             hiccup_times: 1,
             fsync: Span::ZERO,
+            group_commit: true,
             persistent: true,
             clock_skew_ns: 0,
             clock_drift_ppm: 0,

@@ -146,10 +146,13 @@ impl ShardMap {
         changed.map_or_else(|| Membership::first(shard.members.len() as u16), |(_, known)| known.clone())
     }
 
-    /// The size of the map in a message.
+    /// The size of the map in a message. Consecutive keys are sent as a range.
     pub fn bytes(&self) -> u32 {
+        let keys = |shard: &Shard| {
+            shard.keys.chunk_by(|a, b| a.0 + 1 == b.0).map(|run| run.len().min(2) as u32).sum::<u32>()
+        };
         let shards = self.shards.iter().chain(self.moves.iter().map(|moved| &moved.to));
-        shards.map(|shard| 8 + 4 * shard.keys.len() as u32 + 2 * shard.members.len() as u32).sum::<u32>()
+        shards.map(|shard| 8 + 4 * keys(shard) + 2 * shard.members.len() as u32).sum::<u32>()
             + 32 * self.memberships.0.len() as u32
     }
 

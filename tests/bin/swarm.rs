@@ -3,7 +3,8 @@
 //! or a bug was missed.
 //!
 //! Every partitioning scheme with every protocol gets a tenth of the seeds, and so do the trials of `leadership.rs`, `join_trials.rs` and
-//! `membership_trials.rs`. The check of liveness gets a hundredth of each number, because it runs a seed once for each node.
+//! `membership_trials.rs`. The check of liveness gets a hundredth of each number, because it runs a seed once for each node. The checks
+//! of `overload_trials.rs` and `refusal_trials.rs` get a fiftieth.
 //!
 //! `swarm [SEEDS] [PROTOCOL] [FIRST]` runs that many seeds (ten thousand if not given) of one protocol or of
 //! all, from the first seed on. With `textbook` as the protocol, it only compares generated runs with the textbook.
@@ -17,7 +18,8 @@ use netsplit_sim::protocol::Joining;
 use netsplit_tests::mutants::{self, Bug};
 use netsplit_tests::trials::{Subject, Trial};
 use netsplit_tests::{
-    join_trials, leadership, liveness, membership_trials, session_trials, sharded_trials, textbook,
+    join_trials, leadership, liveness, membership_trials, overload_trials, refusal_trials, session_trials,
+    sharded_trials, textbook,
 };
 
 /// How many broken trials are printed for a protocol.
@@ -87,6 +89,7 @@ fn main() -> ExitCode {
         }
         failed |= broken > 0 || !missing.is_empty();
         failed |= !is_live(&subject, first, seeds);
+        failed |= !recovers(&subject, first, seeds) | !refuses_for_good(&subject, first, seeds);
         if entry.joining != Joining::Never {
             let trials: Vec<_> =
                 (first..first + seeds.div_ceil(10)).map(|seed| join_trials::trial(entry, seed)).collect();
@@ -124,6 +127,7 @@ fn main() -> ExitCode {
             println!("    BROKEN: {line}");
         }
         failed |= broken > 0;
+        failed |= !recovers(&subject, first, seeds) | !refuses_for_good(&subject, first, seeds);
         // A trial of a supervised group checks its own recovery. The check of liveness needs clients that stay at one node.
         failed |= subject.choices.is_empty() && !subject.has_sessions && !is_live(&subject, first, seeds);
     }
@@ -149,6 +153,28 @@ fn main() -> ExitCode {
 fn is_live(subject: &Subject, first: u64, seeds: u64) -> bool {
     let (failures, served) = liveness::failures(subject, first..first + seeds.div_ceil(100));
     println!("    with nodes down for good: {served} operations served, {} trials failed", failures.len());
+    failures.iter().take(SHOWN).for_each(|line| println!("    BROKEN: {line}"));
+    failures.is_empty()
+}
+
+/// Runs the check of recovery on thin links and slow disks, and prints its result.
+fn recovers(subject: &Subject, first: u64, seeds: u64) -> bool {
+    let (failures, recovered) = overload_trials::failures(subject, first..first + seeds.div_ceil(50));
+    println!(
+        "    on thin links and slow disks: {recovered} clusters recovered, {} trials failed",
+        failures.len()
+    );
+    failures.iter().take(SHOWN).for_each(|line| println!("    BROKEN: {line}"));
+    failures.is_empty()
+}
+
+/// Runs the check that refused operations never take effect, and prints its result.
+fn refuses_for_good(subject: &Subject, first: u64, seeds: u64) -> bool {
+    let trials: Vec<_> =
+        (first..first + seeds.div_ceil(50)).map(|seed| refusal_trials::trial(subject, seed)).collect();
+    let refused: usize = trials.iter().flatten().sum();
+    let failures: Vec<String> = trials.into_iter().filter_map(Result::err).collect();
+    println!("    with retries and duplicates: {refused} updates refused, {} trials failed", failures.len());
     failures.iter().take(SHOWN).for_each(|line| println!("    BROKEN: {line}"));
     failures.is_empty()
 }

@@ -45,6 +45,25 @@ fn latency(cluster: &Cluster, op: usize) -> Option<Span> {
     operation.returned.map(|returned| returned.since(operation.invoked))
 }
 
+#[test]
+fn the_writes_of_a_shared_flush_and_the_reads_behind_them_all_wait_for_it() {
+    let mut cluster = cluster(true);
+    for call in [WRITE, WRITE, WRITE, READ] {
+        cluster.act(&Action::Operate(C1, call));
+    }
+    // The first write is flushed from 1.6 to 3.6 ms, while the others are processed. Their flush ends at 5.6 ms.
+    let mut crashed = cluster.clone();
+    run(&mut cluster, 50);
+    assert_eq!(
+        [0, 1, 2, 3].map(|op| latency(&cluster, op)),
+        [4_700, 6_700, 6_700, 6_700].map(|us| Some(Span::from_us(us)))
+    );
+    run(&mut crashed, 5);
+    crashed.act(&Action::CrashUnsynced(N1));
+    run(&mut crashed, 50);
+    assert_eq!([0, 1, 2, 3].map(|op| latency(&crashed, op).is_some()), [true, false, false, false]);
+}
+
 fn fields(cluster: &Cluster) -> Vec<String> {
     cluster.inspect(N1).fields.into_iter().map(|(_, value)| value).collect()
 }
@@ -77,7 +96,7 @@ fn a_node_serves_one_message_at_a_time() {
 fn several_workers_share_one_line_and_one_disk() {
     let with_workers = |workers, syncs| {
         let mut setup = setup();
-        setup.nodes[0].workers = workers;
+        (setup.nodes[0].workers, setup.nodes[0].group_commit) = (workers, false);
         clusters::start::<Counter>(&setup, &Settings { syncs })
     };
     let latencies = |cluster: &Cluster| -> Vec<u64> {

@@ -53,6 +53,19 @@ fn every_scenario_has_its_stated_result() {
                 assert_pause(&session, 15.0..21.0);
                 let restart = "node = \"m1\" }, { at = '4s', action = 'restart', node = 'm1' }";
                 assert!(!losers(&mut with("node = \"m1\" }", restart)).is_empty());
+                let partition = "'partition', groups = [['m1', 'app'], ['m2', 'm3', 'r1', 'r2', 'r3']]";
+                let isolated = source
+                    .replace("\"crash\", node = \"m1\"", partition)
+                    .replace("home = \"m3\"", "home = 'm1', zipf = 4");
+                let isolated = play(&isolated, 40);
+                let writes = isolated
+                    .cluster()
+                    .history()
+                    .operations
+                    .iter()
+                    .filter(|one| one.outcome == Outcome::Written);
+                let last = writes.map(|one| one.invoked.as_ms()).fold(0.0, f64::max);
+                assert!((15_000.0..19_500.0).contains(&last), "the isolated master served until {last} ms");
             }
             "cassandra" => {
                 assert!(session.metrics().value("stale_reads").unwrap() > 0.0);
@@ -68,9 +81,9 @@ fn every_scenario_has_its_stated_result() {
             }
             "etcd" => assert_pause(&session, 1.0..3.5),
             "kafka" => {
-                assert_pause(&session, 9.0..15.0);
+                assert_pause(&session, 7.0..15.0);
                 assert_eq!(losers(&mut session), []);
-                assert_pause(&with("node = \"b1\"", "node = 'b3'"), 31.0..35.0);
+                assert_pause(&with("node = \"b1\"", "node = 'b3'"), 7.0..10.0);
             }
             "prepared" => {
                 let all = session.cluster().history().operations.iter();

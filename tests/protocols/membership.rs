@@ -246,6 +246,55 @@ fn a_refused_retry_has_an_unknown_outcome() {
     assert!(matches!(outcomes(&session)[..], [Outcome::Refused(_), Outcome::Unknown(_), SECOND]));
 }
 
+/// One shard on n2 and n3, whose controller is n1 alone.
+fn with_own_controller(settings: &str, more: &str, until_ms: u64) -> Session {
+    let source = format!(
+        "protocol = {{ name = 'primary-backup', reads = 'unconfirmed', failover = 'controller', {settings} }}
+        nodes = [{{ name = 'n1' }}, {{ name = 'n2' }}, {{ name = 'n3' }}, {{ name = 'n4' }}, {{ name = 'n5' }}]
+        partitioning = {{ scheme = 'directory', replicas = 2, controllers = 1, blocks = [{{ first = 1, owners = ['n2', 'n3'] }}] }}
+        {more}"
+    );
+    let mut session = Session::new(text::parse(&source).expect("a scenario")).expect("valid");
+    seek(&mut session, until_ms);
+    session
+}
+
+#[test]
+fn a_backup_that_reaches_only_its_primary_leaves_the_set_once() {
+    let cut = "script = [{ at = '1s', action = 'cut', between = ['n1', 'n3'] }]";
+    let session = with_own_controller("in_sync = 'on'", cut, 5_000);
+    assert_eq!([notes(&session, "dropped a replica"), notes(&session, "map changed")], [1, 1]);
+}
+
+#[test]
+fn a_primary_that_steps_down_refuses_only_while_the_controller_is_silent() {
+    let [first, second, third] =
+        [1_600, 3_000, 3_900].map(|ms| format!("{{ at_ms = {ms}, action = 'write', client = 'c' }}"));
+    let more = format!(
+        "clients = [{{ name = 'c', home = 'n2', pace = {{ kind = 'silent' }} }}]
+        script = [
+            {{ at = '1s', action = 'pause', node = 'n1' }}, {first}, {second},
+            {{ at_ms = 3500, action = 'resume', node = 'n1' }}, {third},
+        ]"
+    );
+    let session = with_own_controller("acks = 0, without_majority = 'steps-down'", &more, 5_000);
+    assert!(matches!(outcomes(&session)[..], [Outcome::Written, Outcome::Refused(_), Outcome::Written]));
+}
+
+#[test]
+fn an_isolated_primary_does_not_refuse_a_write_that_came_with_its_shard() {
+    let more = "clients = [{ name = 'c', home = 'n2', timeout = '10s', pace = { kind = 'silent' } }]
+        script = [
+            { at_ms = 500, action = 'cut', between = ['n2', 'n3'] },
+            { at_ms = 1000, action = 'write', client = 'c', key = 1 },
+            { at_ms = 1100, action = 'delay-message', from = 'n2', to = 'n4', kind = 'forward', delay_ms = 2500 },
+            { at_ms = 1200, action = 'assign', key = 1, owners = ['n4', 'n5'] },
+            { at_ms = 1600, action = 'crash', node = 'n1' },
+        ]";
+    let session = with_own_controller("acks = 1, without_majority = 'steps-down'", more, 5_000);
+    assert_eq!(outcomes(&session), [Outcome::Written]);
+}
+
 #[test]
 fn removing_the_last_replica_in_sync_starts_no_unclean_election() {
     let lag = "at_ms = 1000, action = 'delay-message', from = 'n1', to = 'n3', kind = 'Append', every = true, delay_ms = 20000";

@@ -45,9 +45,13 @@ impl Record {
     }
 }
 
-/// A scenario's fields, without the `revision`, because a reader may raise it.
+/// A scenario's fields, without the `revision`, because a reader may raise it, and without the upgrade's `group_commit`.
 fn scenario_fields(scenario: &Scenario) -> Value {
     let mut fields = serde_json::to_value(scenario).expect("a scenario can be written as JSON");
     fields.as_object_mut().expect("a scenario is a table").remove("revision");
+    for node in fields["nodes"].as_array_mut().expect("a scenario has nodes") {
+        let group_commit = node.as_object_mut().expect("a node is a table").remove("group_commit");
+        assert_eq!(group_commit, scenario.has_flush_time().then_some(Value::Bool(false)));
+    }
     fields
 }

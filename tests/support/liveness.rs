@@ -7,7 +7,7 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::history::{Call, Operation, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId};
-use netsplit_sim::protocol::{Contract, Needs, Reason};
+use netsplit_sim::protocol::{About, Contract, Needs, Reason};
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::setup::{Home, Pace};
 use netsplit_sim::sharding::ShardMap;
@@ -62,21 +62,7 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
         (client.home, client.retries) = (Home::Node(*home), 0);
         (client.pace, client.timeout) = (Pace::Open { per_second }, Span::from_ms(700));
     }
-    // Manual demotion needs an operator, and writes that wait for a slow apply can't keep up with this load.
-    for (parameter, value) in about.parameters.iter().zip(&mut trial.parameters.values) {
-        if ["demotion", "ack_after"].contains(&parameter.id) {
-            *value = 0;
-        }
-    }
-    // Broadcast only recovers with retransmission, which the lab turns on.
-    if let Some(entry) = netsplit_protocols::find(about.id) {
-        let in_lab = about.parameters.iter().zip(entry.lab_parameters(trial.setup.nodes.len() as u16));
-        for ((parameter, in_lab), value) in in_lab.zip(&mut trial.parameters.values) {
-            if entry.profile().lab_choices.iter().any(|(id, _)| *id == parameter.id) {
-                *value = in_lab;
-            }
-        }
-    }
+    without_operator(&about, &mut trial);
     let mut cluster = trial.build(subject);
     for (at, step) in &trial.script {
         cluster.run_until(*at, u64::MAX);
@@ -134,7 +120,7 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
         operation.invoked > recovered
             && !has_old_route
             // A local quorum can never be reached at a site without a replica, even if every node is up.
-            && operation.outcome != Outcome::Refused(Reason::NoLocalReplica)
+            && !matches!(operation.outcome, Outcome::Refused(Reason::NoLocalReplica) | Outcome::Unknown(Reason::NoLocalReplica))
             && operation.returned.is_some()
             && (operation.query.is_none() || about.transactions)
             && has_nodes
@@ -155,6 +141,25 @@ fn check(subject: &Subject, seed: u64, victims: &[NodeId]) -> Result<usize, Stri
     unsafe_result
         .or_else(|| trial.parameters.layout.and_then(|_| unsettled(&cluster)))
         .map_or(Ok(served), Err)
+}
+
+/// Chooses the settings with which a cluster recovers by itself.
+pub(crate) fn without_operator(about: &About, trial: &mut Trial) {
+    // Manual demotion needs an operator, and writes that wait for a slow apply can't keep up with this load.
+    for (parameter, value) in about.parameters.iter().zip(&mut trial.parameters.values) {
+        if ["demotion", "ack_after"].contains(&parameter.id) {
+            *value = 0;
+        }
+    }
+    // Broadcast only recovers with retransmission, which the lab turns on.
+    if let Some(entry) = netsplit_protocols::find(about.id) {
+        let in_lab = about.parameters.iter().zip(entry.lab_parameters(trial.setup.nodes.len() as u16));
+        for ((parameter, in_lab), value) in in_lab.zip(&mut trial.parameters.values) {
+            if entry.profile().lab_choices.iter().any(|(id, _)| *id == parameter.id) {
+                *value = in_lab;
+            }
+        }
+    }
 }
 
 fn frame(cluster: &Cluster) -> Frame {

@@ -30,6 +30,7 @@ use crate::handover_attacker::HandoverAttacker;
 use crate::invariants::Invariants;
 use crate::leader_killer::{LeaderKiller, leader};
 use crate::membership_trials::{self, Choices};
+use crate::refusal_trials::refused_but_applied;
 use crate::session_trials;
 use crate::sharded_trials;
 use crate::trial_coverage::sights;
@@ -149,6 +150,7 @@ impl Trial {
                 (node.workers, node.service, node.service_varies) = (3, Span::from_ms(1), true);
             }
         }
+        setup.nodes.iter_mut().for_each(|node| node.group_commit = seed % 7 > 1);
         if seed % 3 == 2 {
             settle(&mut setup, &mut stream(seed, Purpose::Faults, 3, 0));
         }
@@ -399,6 +401,7 @@ impl Trial {
         let mut broken: Vec<(&'static str, String)> =
             promises.into_iter().map(|(promise, sentence)| (promise.checker(), sentence)).collect();
         broken.extend(seen.err().map(|sentence| ("safety of terms and log", sentence)));
+        broken.extend(refused_but_applied(&machine).map(|sentence| ("refusals", sentence)));
         if self.layout().is_some() {
             broken.extend(sharded_trials::unsettled(&machine).map(|sentence| ("shards", sentence)));
         }

@@ -18,7 +18,7 @@
 //!
 //! In both phases, the coordinator retransmits to the nodes that haven't replied, until it has a majority or
 //! times out. After a timeout, a read is refused, and so is a write that hasn't sent its value yet. Any other
-//! write has an unknown outcome.
+//! write, or one that may have reached a second coordinator, has an unknown outcome.
 //!
 //! A node flushes a value to disk before it acknowledges or reports it. A request that reaches the same node
 //! twice keeps its tag. A retry at **another** node is a second write of the same value with its own tag, and
@@ -52,6 +52,7 @@ use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::collections::ordered::OrderedMap;
 
 use crate::parts::Refusal;
+use crate::parts::flow::Replies;
 use crate::parts::store::Cell;
 use crate::prelude::*;
 
@@ -73,6 +74,7 @@ pub struct AtomicRegister {
 
     /// The operations that this node coordinates. They are lost in a crash.
     operations: OrderedMap<OpId, Operation>,
+    replies: Replies,
 }
 
 /// Whether `a` has a higher tag than `b`. The operation breaks the tie if a wiped node chose a tag twice.
@@ -115,7 +117,14 @@ impl Protocol for AtomicRegister {
     const DRAWING: Drawing<Self> = Drawing { inspect: Self::inspect, ..Drawing::NONE };
 
     fn boot(me: NodeId, nodes: u16, settings: &Settings, disk: Disk) -> Self {
-        Self { me, nodes, settings: *settings, disk, operations: OrderedMap::new() }
+        Self {
+            me,
+            nodes,
+            settings: *settings,
+            disk,
+            operations: OrderedMap::new(),
+            replies: Replies::default(),
+        }
     }
 
     fn disk(&mut self) -> &mut Disk {
@@ -140,6 +149,9 @@ impl Protocol for AtomicRegister {
     }
 
     fn on_message(&mut self, from: NodeId, message: Message, context: &mut Context<'_, Self>) {
+        if let Message::Holds(op, _) | Message::Stored(op, _) = message {
+            self.record_reply(from, op, context);
+        }
         match message {
             Message::Query(op, key) => {
                 let cell = self.disk.store.get(key);
@@ -174,14 +186,7 @@ impl Protocol for AtomicRegister {
     fn on_timer(&mut self, timer: Timer, context: &mut Context<'_, Self>) {
         match timer {
             Timer::Deadline(op) => self.deadline(op, context),
-            Timer::Again(op) => {
-                if let Some(operation) = self.operations.get_mut(&op) {
-                    operation.retransmit_timer =
-                        context.set_timer(self.settings.retransmit, Timer::Again(op));
-                    context.note(Note::SentAgain);
-                    self.ask(op, context);
-                }
-            }
+            Timer::Again(op) => self.retransmit(op, context),
         }
     }
 

@@ -1,6 +1,7 @@
 //! The coordinator's side of an operation: the query phase, and then the propagation phase.
 
 use netsplit_sim::collections::node_set::Nodes;
+use netsplit_sim::time::Time;
 
 use super::{AtomicRegister, Flaw, Message, Note, Timer, WriteBack};
 use crate::parts::Refusal;
@@ -17,7 +18,9 @@ pub(super) struct Operation {
     /// The number of replies, including duplicates. Only a deliberate flaw uses it.
     answers: u32,
     deadline: TimerId,
-    pub(super) retransmit_timer: TimerId,
+    retransmit_timer: TimerId,
+    /// When the current phase began, by the monotonic clock.
+    asked: Time,
 }
 
 #[derive(Clone, Copy)]
@@ -38,22 +41,45 @@ impl AtomicRegister {
         answered.insert(self.me);
         let deadline = context.set_timer(self.settings.timeout, Timer::Deadline(op));
         let retransmit_timer = context.set_timer(self.settings.retransmit, Timer::Again(op));
-        let operation = Operation { request, key, phase, answered, answers: 1, deadline, retransmit_timer };
+        let asked = context.monotonic_clock();
+        let operation =
+            Operation { request, key, phase, answered, answers: 1, deadline, retransmit_timer, asked };
         self.operations.insert(op, operation);
-        self.ask(op, context);
+        self.ask(op, Nodes::default(), context);
         self.advance(op, context);
     }
 
-    /// Sends the current phase's message to every node that hasn't replied to it.
-    pub(super) fn ask(&self, op: OpId, context: &mut Context<'_, Self>) {
+    /// Sends the current phase's message to every node that hasn't replied to it, and isn't `busy`.
+    fn ask(&self, op: OpId, busy: Nodes, context: &mut Context<'_, Self>) {
         let Some(operation) = self.operations.get(&op) else { return };
-        for node in (0..self.nodes).map(NodeId).filter(|&node| !operation.answered.contains(node)) {
+        for node in (0..self.nodes)
+            .map(NodeId)
+            .filter(|&node| !operation.answered.contains(node) && !busy.contains(node))
+        {
             let message = match operation.phase {
                 Phase::Query { .. } => Message::Query(op, operation.key),
                 Phase::Propagate(cell) => Message::Store(op, operation.key, cell),
             };
             context.send(node, message);
         }
+    }
+
+    /// Asks again, except where the first request is probably still queued.
+    pub(super) fn retransmit(&mut self, op: OpId, context: &mut Context<'_, Self>) {
+        let (interval, Some(operation)) = (self.settings.retransmit, self.operations.get_mut(&op)) else {
+            return;
+        };
+        operation.retransmit_timer = context.set_timer(interval, Timer::Again(op));
+        let is_busy = |node: &NodeId| self.replies.is_queued(*node, operation.asked.0, interval, context);
+        let busy = (0..self.nodes).map(NodeId).filter(is_busy).collect();
+        context.note(Note::SentAgain);
+        self.ask(op, busy, context);
+    }
+
+    /// A reply to an operation that has ended counts as a reply to the earliest request.
+    pub(super) fn record_reply(&mut self, from: NodeId, op: OpId, context: &Context<'_, Self>) {
+        let asked = self.operations.get(&op).map_or(Time::ZERO, |operation| operation.asked);
+        self.replies.record(from, asked.0, context);
     }
 
     /// Once a majority has replied, starts the next phase or responds to the client.
@@ -105,12 +131,12 @@ impl AtomicRegister {
         operation.phase = Phase::Propagate(cell);
         operation.answered = Nodes::default();
         operation.answered.insert(self.me);
-        operation.answers = 1;
+        (operation.answers, operation.asked) = (1, context.monotonic_clock());
         context.cancel_timer(operation.retransmit_timer);
         operation.retransmit_timer = context.set_timer(self.settings.retransmit, Timer::Again(op));
         let key = operation.key;
         self.keep(key, cell, context);
-        self.ask(op, context);
+        self.ask(op, Nodes::default(), context);
         self.advance(op, context);
     }
 
@@ -134,10 +160,7 @@ impl AtomicRegister {
         context.note(Note::GaveUp);
         let answer = match (operation.phase, operation.request.call) {
             (Phase::Query { .. }, Call::Write { .. }) => {
-                // Remember the refusal, so that a duplicate of the request can't perform the write later.
-                self.disk.memory.refuse(op);
-                self.sync(context);
-                Answer::Refused(Reason::NoMajorityAndNothingSent)
+                Answer::RefusedAttempt(Reason::NoMajorityAndNothingSent)
             }
             (_, Call::Write { .. }) => Answer::Unknown(Reason::NotConfirmed),
             _ => Answer::Refused(Reason::NoMajority),
@@ -151,10 +174,9 @@ impl AtomicRegister {
             Remembered::Begun(version) => {
                 self.resume_write(request, Cell { value, version, op: request.op }, context);
             }
-            Remembered::Refused => {
-                context.reply(request, Answer::Refused(Reason::NoMajorityAndNothingSent));
+            Remembered::Refused | Remembered::Forgotten => {
+                context.reply(request, Answer::Unknown(Refusal::TooOld.reason()));
             }
-            Remembered::Forgotten => context.reply(request, Answer::Unknown(Refusal::TooOld.reason())),
         }
     }
 

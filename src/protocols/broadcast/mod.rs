@@ -185,7 +185,7 @@ impl Protocol for Broadcast {
             }
             Call::Write { .. } if self.settings.apply == Apply::Transfer => self.transfer(request, context),
             Call::Write { .. } if self.is_closed() && !self.is_submitted(request) => {
-                context.reply(request, Answer::Refused(Refusal::ShopClosed.reason()));
+                context.reply(request, Answer::RefusedAttempt(Refusal::ShopClosed.reason()));
             }
             Call::Write { .. } => self.broadcast(request, context),
             _ => context.reply(request, Answer::Refused(Refusal::OnlyReadsAndWrites.reason())),

@@ -9,25 +9,28 @@
 
 use std::rc::Rc;
 
-use netsplit_sim::collections::node_set::Nodes;
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::Durable;
 use netsplit_sim::observe::caption::LogicalTime;
 
 use super::{Body, Broadcast, Message, Note, Timer};
 use crate::parts::durable_map::DurableMap;
+use crate::parts::flow::{BATCH, Backoff, Receipts, Resend};
 use crate::prelude::*;
-
-/// The most messages that one node gets again per interval, so that a long partition doesn't end in a flood.
-const BATCH: usize = 100;
 
 #[derive(Clone, Default)]
 pub(super) struct Retransmission {
     /// While the timer runs, this is the Lamport time at which it was set. The messages up to that time are overdue when
     /// it fires.
     timer_set_at: Option<u64>,
-    /// The nodes that have acknowledged a message since the last round.
-    responsive: Nodes,
-    rounds: usize,
+    peers: OrderedMap<NodeId, Peer>,
+}
+
+#[derive(Clone, Default)]
+struct Peer {
+    receipts: Receipts,
+    backoff: Backoff,
+    probes: usize,
 }
 
 /// For each receiver, the messages that it hasn't acknowledged, by id.
@@ -81,7 +84,9 @@ impl Broadcast {
 
     pub(super) fn on_ack(&mut self, from: NodeId, id: u64) {
         self.disk.outbox.to(from).remove(&id);
-        self.retransmission.responsive.insert(from);
+        let Peer { receipts, backoff, .. } = self.retransmission.peers.or_default(from);
+        receipts.acknowledge(id);
+        *backoff = Backoff::default();
     }
 
     pub(super) fn schedule_retransmission(&mut self, context: &mut Context<'_, Self>) {
@@ -97,21 +102,29 @@ impl Broadcast {
     /// Resends the overdue messages. A node that has acknowledged nothing lately may be unreachable, so it gets only one.
     /// The messages take turns, because the node may be getting them while its acknowledgements are lost.
     pub(super) fn retransmit(&mut self, context: &mut Context<'_, Self>) {
-        let responsive = std::mem::take(&mut self.retransmission.responsive);
         let (Some(last), true) = (self.retransmission.timer_set_at.take(), self.settings.retransmit) else {
             return;
         };
         let mut overdue = Vec::new();
         for to in self.others() {
+            let Peer { receipts, backoff, probes } = self.retransmission.peers.or_default(to);
+            let resend = receipts.next_resend(to, self.settings.resend, context);
             let messages = self.disk.outbox.to(to).as_map();
-            let (skipped, count) = match self.retransmission.rounds.checked_rem(messages.len()) {
-                Some(turn) if !responsive.contains(to) => (turn, 1),
-                _ => (0, BATCH),
+            let (below, skipped, count) = match (resend, probes.checked_rem(messages.len())) {
+                (Resend::Probe, Some(turn)) if backoff.is_due() => {
+                    *probes += 1;
+                    (u64::MAX, turn, 1)
+                }
+                (Resend::Below(id), _) => (id, 0, BATCH),
+                _ => continue,
             };
-            let due = messages.range(0..=last).skip(skipped).take(count);
-            overdue.extend(due.map(|(&id, body)| (to, id, body.clone())));
+            for (&id, body) in
+                messages.range(0..=last).take_while(|(id, _)| **id < below).skip(skipped).take(count)
+            {
+                receipts.record(id, self.disk.journal.time.lamport);
+                overdue.push((to, id, body.clone()));
+            }
         }
-        self.retransmission.rounds += 1;
         if !overdue.is_empty() {
             context.note(Note::Resent);
             // Resending is an event of its own. With their first timestamps, the messages would violate the clock condition.

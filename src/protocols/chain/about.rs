@@ -13,7 +13,7 @@ pub(super) const NAME: Name = Name {
 kinds! {
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Timer {
-        // It has the sequence number that should have been acknowledged by then.
+        // It has the last write that was acknowledged when it was set.
         /// Resend the writes that the tail hasn’t acknowledged.
         Resend(u64),
     }

@@ -8,7 +8,7 @@ use crate::prelude::*;
 
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// Consecutive writes, and the sequence number of the first.
+    /// Consecutive writes, and the sequence number of the first. Without any, it asks whether all earlier ones have arrived.
     Update(u64, Vec<Request>),
     /// The tail has all writes up to this sequence number.
     Ack(u64),
@@ -17,7 +17,7 @@ pub enum Message {
     InEpoch(u64, Box<Self>),
     /// A read that is passed from the head to the tail. Every node before the receiver was still in this epoch.
     Read(Request),
-    /// The receiver's successor has begun this epoch.
+    /// The receiver's successor has begun this epoch, or is missing writes.
     Resume,
     State(Box<State>),
 }
@@ -44,7 +44,7 @@ kinds! {
         Forward,
         /// A read passes along the chain, which confirms that the tail is still in it.
         Read,
-        /// A node has learnt of a new chain, and asks its predecessor to continue.
+        /// A node has learnt of a new chain or is missing writes, and asks its predecessor to continue.
         Resume,
         /// A node sends all its data to a successor that is joining the chain.
         State,

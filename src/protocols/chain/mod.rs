@@ -13,7 +13,7 @@
 //! Deviations from the paper:
 //!
 //! - Unless `repair` is on, there is no master that removes a failed node from the chain, so writes wait until that node is back.
-//! - The paper assumes reliable FIFO links. Here a node resends unacknowledged writes, and holds back those that arrive early.
+//! - The paper assumes reliable FIFO links. Here a node resends unacknowledged writes (`parts::flow`), and holds back those that arrive early.
 //! - A client may ask any node, which forwards the request to the head or the tail.
 //! - Every node executes the operation, instead of receiving its result from the head. Operations are deterministic.
 
@@ -32,6 +32,7 @@ mod view;
 use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::sharding::Membership;
 
+use crate::parts::flow::{BATCH, BATCHES_PER_ACK, PROBE, Window};
 use crate::parts::state_machine::NO_SETS;
 use crate::prelude::*;
 
@@ -43,8 +44,6 @@ pub use settings::{ReadAt, Repair, Settings};
 
 /// The node in every version. Sequence numbers alone order the writes, whichever node is the head.
 const AUTHOR: NodeId = NodeId(0);
-/// The most writes that are resent in one message.
-const BATCH: usize = 512;
 
 #[derive(Clone)]
 pub struct Chain {
@@ -58,6 +57,9 @@ pub struct Chain {
     early: OrderedMap<u64, Request>,
     /// The requests that wait for a new epoch, or for this node's copy of the data.
     held: Vec<Request>,
+    /// The last write that was sent to the successor.
+    passed_on: u64,
+    window: Window,
     has_timer: bool,
 }
 
@@ -107,19 +109,65 @@ impl Chain {
         }
     }
 
+    /// Passes on the new writes from this sequence number, unless they have to wait behind earlier ones.
+    fn pass_on(&mut self, first: u64, context: &mut Context<'_, Self>) {
+        if self.successor().is_none() || first == self.passed_on + 1 && self.window.has_room() {
+            self.send_batch(first, context);
+        }
+        self.await_acknowledgement(context);
+    }
+
     /// Sends the successor a batch of writes that starts at this sequence number. The tail acknowledges them
     /// instead.
-    fn pass_on(&mut self, first: u64, context: &mut Context<'_, Self>) {
+    fn send_batch(&mut self, first: u64, context: &mut Context<'_, Self>) {
         let Some(successor) = self.successor() else {
             return self.acknowledge(self.disk.sent.end(), context);
         };
-        let writes = self.disk.sent.from(first).take(BATCH).map(|(_, request)| *request).collect();
+        // Each node has to receive a whole batch before it can pass it on, so one large batch would hold up the chain.
+        let most = ((self.disk.sent.end() + 1 - first) as usize / 4).clamp(PROBE, BATCH);
+        let writes: Vec<Request> =
+            self.disk.sent.from(first).take(most).map(|(_, request)| *request).collect();
+        self.passed_on = first + writes.len() as u64 - 1;
+        self.window.record(self.passed_on, context.monotonic_clock());
         self.send(successor, Message::Update(first, writes), context);
         self.await_acknowledgement(context);
     }
 
+    fn on_ack(&mut self, successor: NodeId, last: u64, context: &mut Context<'_, Self>) {
+        self.window.acknowledge(last, Span::ZERO, context.monotonic_clock());
+        self.acknowledge(last, context);
+        (0..BATCHES_PER_ACK).for_each(|_| self.send_backlog(successor, context));
+    }
+
+    /// Sends a batch of the writes that have waited for room.
+    fn send_backlog(&mut self, successor: NodeId, context: &mut Context<'_, Self>) {
+        if self.passed_on < self.disk.sent.end()
+            && self.window.takes_batch(successor, self.settings.resend, context)
+        {
+            self.send_batch(self.passed_on + 1, context);
+        }
+    }
+
+    /// The delay may be further down the chain. So unless only a few writes are in flight, this first asks whether they arrived.
+    fn resend(&mut self, successor: NodeId, context: &mut Context<'_, Self>) {
+        if self.disk.sent.len() > PROBE {
+            return self.send(successor, Message::Update(self.passed_on + 1, Vec::new()), context);
+        }
+        context.note(Note::Resent);
+        self.send_batch(self.disk.sent.start() + 1, context);
+    }
+
+    fn on_probe(&mut self, next: u64, context: &mut Context<'_, Self>) {
+        if self.disk.sent.end() + 1 < next {
+            self.greet_predecessor(context);
+        } else if self.disk.sent.is_empty() {
+            self.acknowledge(self.disk.sent.start(), context);
+        }
+    }
+
     fn acknowledge(&mut self, last: u64, context: &mut Context<'_, Self>) {
         self.disk.sent.drop_up_to(last);
+        self.passed_on = self.passed_on.max(self.disk.sent.start());
         if let Some(predecessor) = self.predecessor() {
             self.send(predecessor, Message::Ack(self.disk.sent.start()), context);
         }
@@ -128,7 +176,7 @@ impl Chain {
     fn await_acknowledgement(&mut self, context: &mut Context<'_, Self>) {
         if !self.has_timer && (self.is_copying() || self.has_data() && !self.disk.sent.is_empty()) {
             self.has_timer = true;
-            context.set_timer(self.settings.resend, Timer::Resend(self.disk.sent.end()));
+            context.set_timer(self.settings.resend, Timer::Resend(self.disk.sent.start()));
         }
     }
 
@@ -179,6 +227,8 @@ impl Protocol for Chain {
             nodes,
             membership: Membership::first(nodes),
             settings: *settings,
+            passed_on: disk.sent.end(),
+            window: Window::default(),
             disk,
             early: OrderedMap::new(),
             held: Vec::new(),
@@ -213,8 +263,11 @@ impl Protocol for Chain {
 
     fn on_message(&mut self, from: NodeId, message: Message, context: &mut Context<'_, Self>) {
         match message {
+            Message::Update(next, writes) if writes.is_empty() && self.has_data() => {
+                self.on_probe(next, context);
+            }
             Message::Update(first, writes) => self.on_update(first, writes, context),
-            Message::Ack(last) if last > self.disk.sent.start() => self.acknowledge(last, context),
+            Message::Ack(last) if last > self.disk.sent.start() => self.on_ack(from, last, context),
             Message::Ack(_) => {}
             Message::Forward(request) => self.on_request(request, context),
             Message::InEpoch(epoch, message) => self.on_message_in(epoch, from, *message, context),
@@ -224,13 +277,18 @@ impl Protocol for Chain {
         }
     }
 
-    fn on_timer(&mut self, Timer::Resend(due): Timer, context: &mut Context<'_, Self>) {
+    fn on_timer(&mut self, Timer::Resend(acknowledged): Timer, context: &mut Context<'_, Self>) {
         self.has_timer = false;
         if self.is_copying() {
             self.greet_predecessor(context);
-        } else if self.has_data() && self.disk.sent.start() < due.min(self.disk.sent.end()) {
-            context.note(Note::Resent);
-            self.pass_on(self.disk.sent.start() + 1, context);
+        } else if let Some(successor) = self.successor().filter(|_| !self.disk.sent.is_empty()) {
+            if self.disk.sent.start() == acknowledged
+                && self.window.is_resend_due(successor, self.settings.resend, context)
+            {
+                self.resend(successor, context);
+            }
+            // Acknowledgements take the whole length of the chain, which is too slow a pace for a backlog.
+            self.send_backlog(successor, context);
         }
         self.await_acknowledgement(context);
     }

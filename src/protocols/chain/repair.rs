@@ -18,6 +18,7 @@ use netsplit_sim::durable::Durable;
 
 use super::message::State;
 use super::{Chain, Message, Note, Repair};
+use crate::parts::flow::{Window, is_congested};
 use crate::prelude::*;
 
 /// The most requests that a node holds. Further ones are dropped, and their clients time out.
@@ -78,6 +79,7 @@ impl Chain {
     /// Connects to this epoch's neighbours. A neighbour that hasn't begun the epoch yet ignores that, and connects when it does.
     pub(super) fn begin_epoch(&mut self, context: &mut Context<'_, Self>) {
         self.early.clear();
+        self.window = Window::default();
         if self.membership.leader() == self.me && self.membership.leader_since == self.membership.epoch {
             context.note(Note::BecameHead);
         }
@@ -85,7 +87,7 @@ impl Chain {
             if self.me == self.tail() {
                 self.respond_to(&self.unacknowledged(), context);
             }
-            self.pass_on(self.disk.sent.start() + 1, context);
+            self.send_batch(self.disk.sent.start() + 1, context);
         }
         self.greet_predecessor(context);
         if let Some(successor) = self.successor() {
@@ -102,9 +104,13 @@ impl Chain {
     }
 
     pub(super) fn on_resume(&mut self, successor: NodeId, context: &mut Context<'_, Self>) {
+        // A node that is copying repeats its request, even while the copy is queued on the link.
+        if is_congested(successor, self.settings.resend, context) {
+            return;
+        }
         self.offer_state(successor, context);
         if !self.disk.sent.is_empty() {
-            self.pass_on(self.disk.sent.start() + 1, context);
+            self.send_batch(self.disk.sent.start() + 1, context);
         }
     }
 
@@ -133,6 +139,7 @@ impl Chain {
         context.gives_up_a_copy();
         self.disk.machine = state.machine;
         self.disk.sent.reset(state.end);
+        self.passed_on = state.end;
         self.disk.copied_in.set(self.membership.epoch);
         context.sync();
         context.note(Note::Copied);

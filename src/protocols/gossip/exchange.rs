@@ -8,6 +8,7 @@ use super::data::{Object, Slot};
 use super::message::{Message, News};
 use super::{Flaw, Gossip, Note, Stage, Timer, note_siblings};
 use crate::parts::crdt::dots::{Dot, Vector};
+use crate::parts::flow::is_congested;
 use crate::prelude::*;
 
 #[watched]
@@ -43,7 +44,8 @@ impl Gossip {
 
     pub(super) fn gossip(&mut self, context: &mut Context<'_, Self>) {
         let (pushes, pulls) = (self.settings.pushes(), self.settings.pulls());
-        let partners = self.partners(context);
+        let mut partners = self.partners(context);
+        partners.retain(|node| !is_congested(*node, self.settings.interval, context));
         for &node in &partners {
             match self.stage {
                 Stage::Joining => context.send(node, Message::Ask(self.disk.known())),
@@ -52,7 +54,7 @@ impl Gossip {
             }
         }
         if self.settings.spreads_rumors() {
-            let message = if pushes && !self.hot.is_empty() {
+            let message = if pushes && !self.hot.is_empty() && !partners.is_empty() {
                 self.rumors(pulls)
             } else if pulls {
                 Message::AskRumors
@@ -108,6 +110,10 @@ impl Gossip {
     }
 
     pub(super) fn send_news(&self, to: NodeId, base: Vector, context: &mut Context<'_, Self>) {
+        // The same updates may already be queued on the link. If they aren't, a later round brings them.
+        if is_congested(to, self.settings.interval, context) {
+            return;
+        }
         let ask = self.settings.pushes() && self.settings.pulls() && !self.disk.covers(&base);
         let known = self.disk.known();
         let mut objects = self.disk.since(&base);
@@ -136,6 +142,10 @@ impl Gossip {
         if news.ask {
             self.send_news(from, news.known, context);
         }
+    }
+
+    pub(super) fn has_rumors_for(&self, peer: NodeId, context: &Context<'_, Self>) -> bool {
+        !self.hot.is_empty() && !is_congested(peer, self.settings.interval, context)
     }
 
     pub(super) fn rumors(&mut self, ask: bool) -> Message {

@@ -122,12 +122,7 @@ impl Gossip {
         let mut object = held.unwrap_or_else(|| slot.data.empty());
         let before = object.siblings();
         if matches!((&object, call), (Object::Set(set), Call::Remove { value, .. }) if !set.contains(value)) {
-            // Remember the refusal too. Otherwise a duplicate of the request could find the element later,
-            // and remove it.
-            let answer = Answer::Refused(Refusal::NoSuchElement.reason());
-            self.disk.remember(op, answer.clone());
-            self.sync(context);
-            context.reply(request, answer);
+            context.reply(request, Answer::RefusedAttempt(Refusal::NoSuchElement.reason()));
             return;
         }
         let newest = object.cells().last().map(|cell| cell.version);
@@ -268,14 +263,14 @@ impl Protocol for Gossip {
             Message::Rumors { rumors, objects, ask } => {
                 // Collect this node's rumours first, so that it doesn't echo those that it is about to
                 // receive.
-                let mine = (ask && !self.hot.is_empty()).then(|| self.rumors(false));
+                let mine = (ask && self.has_rumors_for(from, context)).then(|| self.rumors(false));
                 self.receive_rumors(from, &rumors, &objects, context);
                 if let Some(mine) = mine {
                     context.send(from, mine);
                 }
             }
             Message::AskRumors => {
-                if !self.hot.is_empty() {
+                if self.has_rumors_for(from, context) {
                     let rumors = self.rumors(false);
                     context.send(from, rumors);
                 }

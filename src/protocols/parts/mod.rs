@@ -5,6 +5,7 @@ pub mod applied_writes;
 pub mod crdt;
 pub mod detector;
 pub mod durable_map;
+pub mod flow;
 pub mod log;
 pub mod merkle;
 pub mod pieces;

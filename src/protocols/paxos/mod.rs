@@ -39,6 +39,7 @@ use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::Durable;
 
 use crate::parts::durable_map::DurableMap;
+use crate::parts::flow::Replies;
 use crate::parts::store::Cell;
 use crate::prelude::*;
 
@@ -63,6 +64,7 @@ pub struct Paxos {
     disk: Disk,
     /// The proposals of this node that are in progress. A crash loses them.
     attempts: OrderedMap<Key, Attempt>,
+    replies: Replies,
     route: Route,
 }
 
@@ -133,7 +135,15 @@ impl Protocol for Paxos {
             disk.proposers.set(Some(settings.separate_proposers(nodes)));
             disk.proposers.synced();
         }
-        Self { me, nodes, settings: *settings, disk, attempts: OrderedMap::new(), route: Route::default() }
+        Self {
+            me,
+            nodes,
+            settings: *settings,
+            disk,
+            attempts: OrderedMap::new(),
+            replies: Replies::default(),
+            route: Route::default(),
+        }
     }
 
     fn disk(&mut self) -> &mut Disk {

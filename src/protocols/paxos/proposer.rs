@@ -2,6 +2,7 @@
 
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::observe::milestone::Milestone;
+use netsplit_sim::time::Time;
 
 use super::{ATTEMPTS, Asked, Body, Flaw, Instance, Message, Note, Paxos, Timer, outcome};
 use crate::parts::store::Cell;
@@ -23,6 +24,8 @@ pub(super) struct Attempt {
     /// How many attempts have failed before this one.
     failures: u8,
     timer: TimerId,
+    /// When it last asked the acceptors, by the monotonic clock.
+    asked: Time,
 }
 
 #[derive(Clone, Copy)]
@@ -69,12 +72,16 @@ impl Paxos {
             rejected_for: 0,
             failures,
             timer: context.set_timer(timeout, Timer::Retry(key)),
+            asked: Time::ZERO,
         };
         self.attempts.insert(key, attempt);
         self.ask_acceptors(Message { key, number, op, body }, failures, context);
     }
 
     fn ask_acceptors(&mut self, message: Message, failures: u8, context: &mut Context<'_, Self>) {
+        if let Some(attempt) = self.attempts.get_mut(&message.key) {
+            attempt.asked = context.monotonic_clock();
+        }
         let acceptors = self.acceptors();
         let (start, count) = if self.settings.ask == Asked::Majority && failures == 0 {
             (self.me.0 - self.first_proposer(), self.majority())
@@ -88,10 +95,10 @@ impl Paxos {
 
     pub(super) fn on_response(&mut self, from: NodeId, message: Message, context: &mut Context<'_, Self>) {
         let (key, majority) = (message.key, u32::from(self.majority()));
-        let Some(attempt) = self.attempts.get_mut(&key).filter(|attempt| attempt.number == message.number)
-        else {
-            return;
-        };
+        let attempt = self.attempts.get_mut(&key).filter(|attempt| attempt.number == message.number);
+        // A response to an attempt that has ended counts as a response to the earliest request.
+        self.replies.record(from, attempt.as_ref().map_or(0, |attempt| attempt.asked.0), context);
+        let Some(attempt) = attempt else { return };
         match (message.body, &mut attempt.phase) {
             (Body::Promise(reported), Phase::Preparing(highest)) => {
                 if reported.map(|(number, _)| number) > highest.map(|(number, _)| number) {
@@ -182,8 +189,24 @@ impl Paxos {
         }
     }
 
+    /// Whether so many acceptors are working through a queue that a new attempt could only take longer.
+    fn waits_for_queues(&self, attempt: &Attempt, context: &Context<'_, Self>) -> bool {
+        let is_queued = |node: &NodeId| {
+            !attempt.agreed.contains(*node)
+                && self.replies.is_queued(*node, attempt.asked.0, self.settings.retry, context)
+        };
+        (0..self.acceptors()).map(NodeId).filter(is_queued).count()
+            > usize::from(self.acceptors() - self.majority())
+    }
+
     /// Replaces an attempt that has timed out, or gives up.
     pub(super) fn retry(&mut self, key: Key, context: &mut Context<'_, Self>) {
+        if self.attempts.get(&key).is_some_and(|attempt| self.waits_for_queues(attempt, context))
+            && let Some(attempt) = self.attempts.get_mut(&key)
+        {
+            attempt.timer = context.set_timer(self.settings.retry, Timer::Retry(key));
+            return;
+        }
         let Some(Attempt { requests, rejected_for, failures, .. }) = self.attempts.remove(&key) else {
             return;
         };

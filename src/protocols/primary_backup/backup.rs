@@ -238,7 +238,7 @@ impl PrimaryBackup {
         let next = match result {
             AppendResult::Mismatch(next) => next,
             AppendResult::Early if !self.following.has_match => Next::From(self.disk.end()),
-            AppendResult::Early if stalled => Next::From(verified),
+            AppendResult::Early if stalled || append.is_probe => Next::From(verified),
             AppendResult::All if self.disk.end() > end && append.prev == end => Next::Shorter,
             AppendResult::All | AppendResult::Early => Next::Nothing,
         };
@@ -263,8 +263,7 @@ impl PrimaryBackup {
         } else if has_entries && self.following.ack_timer.is_none() {
             // The primary isn't waiting for this acknowledgement, so it is delayed and covers several
             // entries.
-            let after = Span(self.settings.resend.0 / 2);
-            self.following.ack_timer = Some(context.set_timer(after, Timer::Acknowledge));
+            self.following.ack_timer = Some(context.set_timer(self.settings.ack_delay(), Timer::Acknowledge));
         }
     }
 
@@ -305,7 +304,7 @@ impl PrimaryBackup {
         let entries = Vec::new();
         self.on_append(
             from,
-            Append { epoch, prev: end, chain, entries, end, committed, answer: false },
+            Append { epoch, prev: end, chain, entries, end, committed, answer: false, is_probe: false },
             context,
         );
     }
@@ -335,8 +334,8 @@ impl PrimaryBackup {
     /// Repeats the `Hello` to every node, because the primary may have changed.
     pub(super) fn repeat_hello(&mut self, context: &mut Context<'_, Self>) {
         if !self.following.has_match && self.disk.end() == 0 && !self.is_automatic() {
-            self.to_all(&Message::Hello, context);
-            self.other_readers(context).iter().for_each(|reader| context.send(reader, Message::Hello));
+            let readers = self.other_readers(context);
+            self.send_unless_congested(self.others().chain(readers.iter()), &Message::Hello, context);
             self.takeover.ask_after(self.settings.resend, context);
         }
     }

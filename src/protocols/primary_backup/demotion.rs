@@ -51,6 +51,12 @@ impl PrimaryBackup {
             && self.settings.has_epochs()
     }
 
+    /// As in Redis Cluster, the primary keeps its role, so it serves again if the controller hasn't replaced it meanwhile. A
+    /// promotion by force is meant to work without the controller.
+    pub(super) fn refuses_in_isolation(&self) -> bool {
+        self.is_isolated && self.settings.without_majority == WithoutMajority::StepsDown && !self.is_forced
+    }
+
     pub(super) fn step_down_without_majority(&mut self, context: &mut Context<'_, Self>) {
         if self.role != Role::Primary || !self.checks_majority() {
             return;

@@ -17,7 +17,9 @@ pub(super) fn why(nodes: &[Option<&PrimaryBackup>], carries: Carries<'_>) -> Opt
         .max_by_key(|node| (node.membership.leader_since, node.membership.epoch))
         .filter(|node| node.settings.is_supervised())
     {
-        return with_controller(newest, nodes, carries);
+        let refuses =
+            working().any(|node| node.me == newest.membership.leader() && node.refuses_in_isolation());
+        return with_controller(newest, nodes, carries).or(refuses.then_some(Leaderless::Reconfiguring));
     }
     let hears = |one: &PrimaryBackup, other: &PrimaryBackup| carries(other.me, one.me);
     let reached = |one: &PrimaryBackup| {

@@ -8,6 +8,7 @@ use super::disk::Epoch;
 use super::message::{Message, Next};
 use super::{Flaw, Note, PrimaryBackup, Role, Timer};
 use crate::parts::detector::Detector;
+use crate::parts::flow::{Backoff, is_congested};
 use crate::prelude::*;
 use crate::texts;
 
@@ -25,6 +26,8 @@ pub(super) struct Takeover {
     source: Option<(NodeId, u64)>,
     /// How many times the `Fetch` has been repeated since the last response.
     fetch_retries: u8,
+    /// It outlasts a new vote, so that the candidate eventually waits long enough for a large snapshot.
+    fetch_backoff: Backoff<MAX_FETCH_RETRIES, 4>,
     /// Requests that wait until this node is primary.
     held: Vec<Request>,
     ask_timer: Option<TimerId>,
@@ -88,9 +91,9 @@ impl PrimaryBackup {
             }
         }
         self.step_down_without_majority(context);
-        self.to_all(&self.heartbeat(), context);
-        for reader in self.other_readers(context).iter().filter(|_| self.role == Role::Primary) {
-            context.send(reader, self.heartbeat());
+        let readers = self.other_readers(context);
+        for node in self.others().chain(readers.iter().filter(|_| self.role == Role::Primary)) {
+            context.send(node, self.heartbeat(context.send_queue(node) > Span::ZERO));
         }
         self.consider_failover(context);
     }
@@ -103,13 +106,14 @@ impl PrimaryBackup {
         !self.disk.resigned.get() && !forgot && self.leading.replaced_by.is_none()
     }
 
-    fn heartbeat(&self) -> Message {
+    /// A heartbeat that `overtakes` queued entries would make a backup believe that they are lost.
+    fn heartbeat(&self, overtakes: bool) -> Message {
         if self.settings.has_epochs() && self.has_lost_primary() {
             return Message::NoPrimary { epoch: self.disk.epoch.get(), stands: self.would_lead() };
         }
         Message::Heartbeat {
             epoch: self.disk.epoch.get(),
-            leads: self.role == Role::Primary,
+            leads: self.role == Role::Primary && !overtakes,
             stands: self.would_lead(),
             end: self.disk.end(),
             chain: self.disk.last_chain(),
@@ -261,12 +265,17 @@ impl PrimaryBackup {
 
     /// Starts or restarts the vote in the current epoch. It discards the votes so far, and votes for itself.
     pub(super) fn ask_for_votes(&mut self, context: &mut Context<'_, Self>) {
-        let held = self.stop_campaigning(context);
-        self.takeover.held = held;
+        let fetch_backoff = self.takeover.fetch_backoff;
+        self.takeover =
+            Takeover { held: self.stop_campaigning(context), fetch_backoff, ..Takeover::default() };
         self.following = Following::default();
         self.role = Role::Candidate;
         self.takeover.votes.insert(self.me, (self.disk.last_epoch(), self.disk.end()));
-        self.to_all(&Message::Prepare { epoch: self.disk.epoch.get() }, context);
+        self.send_unless_congested(
+            self.others(),
+            &Message::Prepare { epoch: self.disk.epoch.get() },
+            context,
+        );
         self.takeover.ask_after(self.settings.resend, context);
         self.count_votes(context);
     }
@@ -335,7 +344,8 @@ impl PrimaryBackup {
         next: Next,
         context: &mut Context<'_, Self>,
     ) {
-        if self.settings.has_epochs() && self.is_current(epoch) && self.role == Role::Backup {
+        let has_voted = self.settings.has_epochs() && self.is_current(epoch) && self.role == Role::Backup;
+        if has_voted && !is_congested(from, self.settings.resend, context) {
             self.ship_next(from, next, context);
         }
     }
@@ -375,7 +385,8 @@ impl PrimaryBackup {
                 let from = if self.following.has_match { self.following.verified } else { self.disk.end() };
                 let epoch = self.disk.epoch.get();
                 context.send(source, Message::Fetch { epoch, next: Next::From(from) });
-                self.takeover.ask_after(self.settings.resend, context);
+                let wait = self.takeover.fetch_backoff.next_wait(self.settings.resend);
+                self.takeover.ask_after(wait, context);
             }
             (Role::Candidate, _) => self.ask_for_votes(context),
         }

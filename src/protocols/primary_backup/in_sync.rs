@@ -2,7 +2,8 @@
 //!
 //! The primary measures how far each backup lags, and proposes a new set to the controller. It keeps waiting for a backup until the
 //! controller has taken it out, and it waits for one from the moment that it proposes to add it. So it always waits for every
-//! replica that the controller might promote. Kafka's source calls these replicas the maximal in-sync set.
+//! replica that the controller might promote. Kafka's source calls these replicas the maximal in-sync set. With automatic failover, the
+//! controller also takes out a backup whose heartbeats stop, as Kafka's does when a broker's session ends.
 
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::time::Time;
@@ -20,6 +21,17 @@ pub(super) struct Lag {
     caught_up_to: Vec<Option<Time>>,
     /// The backups that were within `max_lag` at the last check.
     keeping_up: Nodes,
+}
+
+#[watched]
+impl Lag {
+    /// The controller takes out a backup that it suspects, however recently that one was in sync. It counts again once it responds.
+    pub(super) fn forget_all_but(&mut self, members: &[NodeId]) {
+        self.keeping_up = self.keeping_up.iter().filter(|node| members.contains(node)).collect();
+        for (node, caught_up_to) in (0..).map(NodeId).zip(&mut self.caught_up_to) {
+            caught_up_to.take_if(|_| !members.contains(&node));
+        }
+    }
 }
 
 #[watched]

@@ -8,11 +8,9 @@ use netsplit_sim::durable::Durable;
 use super::disk::{Entry, Snapshot};
 use super::message::{Append, Message, Next};
 use super::{Note, PrimaryBackup, retries};
+use crate::parts::flow::BATCH;
 use crate::parts::state_machine::StateMachine;
 use crate::prelude::*;
-
-/// The most entries in one message.
-const BATCH: u64 = 64;
 
 /// The result of trying to append received entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,15 +28,34 @@ impl PrimaryBackup {
     /// Sends a batch of the entries after `prev`, or the snapshot if they have been compacted. Returns the
     /// last index that it sent. `answer` asks for an immediate acknowledgement.
     pub(super) fn ship(&self, to: NodeId, prev: u64, answer: bool, context: &mut Context<'_, Self>) -> u64 {
+        self.ship_up_to(BATCH, to, prev, answer, context)
+    }
+
+    /// Asks whether everything up to `sent` has arrived.
+    pub(super) fn probe(&self, to: NodeId, sent: u64, context: &mut Context<'_, Self>) -> u64 {
+        self.ship_up_to(0, to, sent, true, context)
+    }
+
+    fn ship_up_to(
+        &self,
+        most: usize,
+        to: NodeId,
+        prev: u64,
+        answer: bool,
+        context: &mut Context<'_, Self>,
+    ) -> u64 {
         let Some(chain) = self.disk.chain_at(prev) else { return self.ship_snapshot(to, false, context) };
         let (end, epoch) = (self.disk.end(), self.disk.epoch.get());
         let entries: Vec<Entry> =
-            self.disk.log().from(prev + 1).take(BATCH as usize).map(|(_, entry)| *entry).collect();
+            self.disk.log().from(prev + 1).take(most).map(|(_, entry)| *entry).collect();
         let last = prev + entries.len() as u64;
         // A node that is catching up gets the next batch only once it has acknowledged this one.
         let answer = answer || last < end;
-        let committed = self.disk.committed.get();
-        context.send(to, Message::Append(Append { epoch, prev, chain, entries, end, committed, answer }));
+        let (committed, is_probe) = (self.disk.committed.get(), most == 0);
+        context.send(
+            to,
+            Message::Append(Append { epoch, prev, chain, entries, end, committed, answer, is_probe }),
+        );
         last
     }
 
@@ -117,7 +134,7 @@ impl PrimaryBackup {
         let length = run.take_while(|(_, entry)| Some(entry.epoch) == epoch).count() as u64;
         // Go back one batch at most, because an epoch can be long. With epochs off, it may span the whole
         // log.
-        (index - length.clamp(1, BATCH)).max(self.disk.start())
+        (index - length.clamp(1, BATCH as u64)).max(self.disk.start())
     }
 
     /// Discards the entries after `last`, and undoes those that were already applied.

@@ -37,7 +37,7 @@ pub enum Message {
     },
     Heartbeat {
         epoch: Epoch,
-        /// Whether the sender is the primary of that epoch.
+        /// Whether the sender is the primary of that epoch, and wants the receiver to compare their logs.
         leads: bool,
         /// Whether the sender is willing to be primary.
         stands: bool,
@@ -107,6 +107,8 @@ pub struct Append {
     pub committed: u64,
     /// Whether the sender wants an immediate acknowledgement.
     pub answer: bool,
+    /// Whether it asks if everything up to `prev` has arrived.
+    pub is_probe: bool,
 }
 
 /// The part of another node's log that this node needs next.
@@ -181,7 +183,7 @@ impl protocol::Message for Message {
                 Label::new(&Kind::Forward, 64).of(request.op)
             }
             Self::Snapshot { snapshot, .. } => Label::new(&Kind::Snapshot, 40 + snapshot.state.wire_bytes()),
-            Self::Heartbeat { .. } => plain(Kind::Heartbeat),
+            Self::Heartbeat { .. } => plain(Kind::Heartbeat).urgent(),
             Self::Prepare { .. } => plain(Kind::Prepare),
             Self::Promise { .. } => plain(Kind::Promise),
             Self::Fetch { .. } => plain(Kind::Fetch),
@@ -190,7 +192,7 @@ impl protocol::Message for Message {
             Self::Confirmed { .. } => plain(Kind::Confirmed),
             Self::Hello => plain(Kind::Hello),
             Self::StandDown => plain(Kind::StandDown),
-            Self::NoPrimary { .. } => plain(Kind::NoPrimary),
+            Self::NoPrimary { .. } => plain(Kind::NoPrimary).urgent(),
         }
     }
 

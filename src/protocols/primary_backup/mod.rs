@@ -15,8 +15,8 @@
 //! **Shipping.** A backup takes entries in the order of the log, applies them as it gets them, and acknowledges up to
 //! where its log is the primary's. Each entry has a digest of all before it (its *chain*), so two nodes know at one
 //! glance whether their logs are the same up to an index. Entries that come early wait. When a backup makes no
-//! progress for a while, the primary goes back to what it last acknowledged and sends from there, batch by batch. A
-//! backup whose log is another one throws away what follows their last common entry: so an old primary comes back,
+//! progress for a while, the primary goes back to what it last acknowledged and sends from there, batch by batch
+//! (`parts::flow`). A backup whose log is another one throws away what follows their last common entry: so an old primary comes back,
 //! and the entries that it never shipped are gone. A backup that needs entries that are no longer kept gets the whole
 //! state.
 //!
@@ -102,6 +102,7 @@ use netsplit_sim::sharding::Membership;
 use netsplit_sim::time::Time;
 
 use crate::parts::detector::Detector;
+use crate::parts::flow::is_congested;
 use crate::parts::state_machine::{NO_SETS, StateMachine};
 use crate::prelude::*;
 use crate::supervision::Proposal;
@@ -149,6 +150,8 @@ pub struct PrimaryBackup {
     proposal: Option<Proposal>,
     /// Whether it was promoted by force, and the controller hasn't adopted its epoch yet.
     is_forced: bool,
+    /// Whether the controller has been silent for the failure timeout.
+    is_isolated: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -187,6 +190,20 @@ impl PrimaryBackup {
     fn to_all(&self, message: &Message, context: &mut Context<'_, Self>) {
         for node in self.others() {
             context.send(node, message.clone());
+        }
+    }
+
+    /// For a message that the resend timer repeats.
+    fn send_unless_congested(
+        &self,
+        nodes: impl Iterator<Item = NodeId>,
+        message: &Message,
+        context: &mut Context<'_, Self>,
+    ) {
+        for node in nodes {
+            if !is_congested(node, self.settings.resend, context) {
+                context.send(node, message.clone());
+            }
         }
     }
 
@@ -278,6 +295,7 @@ impl Protocol for PrimaryBackup {
             membership: Membership::first(nodes),
             proposal: None,
             is_forced: false,
+            is_isolated: false,
             settings: *settings,
             disk,
         };

@@ -102,6 +102,7 @@ impl Portable for PrimaryBackup {
             };
         match call {
             Call::Read { .. } if self.settings.reads.allows_backups() => true,
+            _ if self.refuses_in_isolation() => false,
             Call::Read { .. } => {
                 let is_confirmed = !self.confirms_reads(self.settings.reads) || self.is_confirmed_by(reached);
                 is_confirmed && (commits || self.leads() && self.has_committed_inherited_log())
@@ -127,7 +128,14 @@ impl Portable for PrimaryBackup {
         {
             self.proposal = None;
         }
+        if membership.epoch != self.membership.epoch {
+            self.leading.lag.forget_all_but(&membership.members);
+        }
         self.membership = membership;
+    }
+
+    fn set_isolated(&mut self, is_isolated: bool) {
+        self.is_isolated = is_isolated;
     }
 
     fn on_membership(&mut self, context: &mut Context<'_, Self>) {

@@ -7,6 +7,7 @@ use super::disk::Epoch;
 use super::in_sync::Lag;
 use super::message::{Message, Next};
 use super::{Flaw, Note, PrimaryBackup, ReadAt, Refusal, Role, Timer, retries};
+use crate::parts::flow::{BATCH, BATCHES_PER_ACK, Window, is_congested};
 use crate::prelude::*;
 
 /// A primary's state. A crash loses it.
@@ -37,7 +38,7 @@ struct Waiting {
 }
 
 /// A backup's progress, as the primary sees it.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Peer {
     /// The last index that the backup has acknowledged in this epoch.
     pub(super) matched: Option<u64>,
@@ -47,11 +48,19 @@ pub(super) struct Peer {
     pub(super) sent: u64,
     /// The value of `matched` when the resend timer was set.
     matched_before: Option<u64>,
+    window: Window,
+    /// The last part of the log that the backup asked for, and was sent.
+    requested: Option<Next>,
 }
 
 impl Peer {
-    fn lags(self, end: u64) -> bool {
+    fn lags(&self, end: u64) -> bool {
         self.matched != Some(end) || self.counted < end
+    }
+
+    /// Whether more than a batch is in flight. Going back would repeat all of that, so the primary first makes sure of a loss.
+    fn has_long_pipeline(&self) -> bool {
+        self.matched.is_some_and(|matched| matched > 0 && self.sent > matched + BATCH as u64)
     }
 }
 
@@ -173,6 +182,9 @@ impl PrimaryBackup {
         }
         let index = match known {
             Some(index) => index,
+            None if self.refuses_in_isolation() => {
+                return context.reply(request, Answer::RefusedAttempt(Reason::NoMajority));
+            }
             None if self.has_too_few_in_sync(request) => {
                 return context.reply(request, Answer::RefusedAttempt(Reason::TooFewInSync));
             }
@@ -191,12 +203,29 @@ impl PrimaryBackup {
         }
         for backup in self.log_receivers(context) {
             // A backup that is catching up gets this entry in a later batch.
-            if self.leading.peers[backup.index()].sent + 1 == index {
+            let peer = &self.leading.peers[backup.index()];
+            if peer.sent + 1 == index && peer.window.has_room() {
                 let answer = self.settings.required_acks() > 0 || self.acks_for(request) > 0;
-                self.leading.peers[backup.index()].sent = self.ship(backup, index - 1, answer, context);
+                self.record_sent(backup, self.ship(backup, index - 1, answer, context), context);
             }
         }
         index
+    }
+
+    fn record_sent(&mut self, backup: NodeId, last: u64, context: &Context<'_, Self>) {
+        let peer = &mut self.leading.peers[backup.index()];
+        peer.sent = last;
+        peer.window.record(last, context.monotonic_clock());
+    }
+
+    /// Sends a backup the next batches of the entries that have waited for room.
+    fn ship_backlog(&mut self, backup: NodeId, context: &mut Context<'_, Self>) {
+        for _ in 0..BATCHES_PER_ACK {
+            let peer = &self.leading.peers[backup.index()];
+            if peer.sent < self.disk.end() && peer.window.takes_batch(backup, self.settings.resend, context) {
+                self.record_sent(backup, self.ship(backup, peer.sent, true, context), context);
+            }
+        }
     }
 
     pub(super) fn on_ack(
@@ -213,27 +242,34 @@ impl PrimaryBackup {
         let counted = have.saturating_sub(unapplied).min(self.disk.end());
         let have = have.min(self.disk.end());
         self.track(from);
-        let peer = self.leading.peers[from.index()];
+        let peer = &mut self.leading.peers[from.index()];
         match next {
             Next::Shorter if have == self.disk.end() => {
                 // With epochs off, the backup may have entries from another primary. A new entry conflicts
                 // with them, so the backup discards them.
                 self.disk.append(None);
                 context.sync();
-                self.leading.peers[from.index()].sent = self.ship(from, have, true, context);
+                self.record_sent(from, self.ship(from, have, true, context), context);
             }
             Next::Nothing | Next::Shorter => {
                 let matched = peer.matched.unwrap_or(0).max(have);
-                let sent = peer.sent.max(matched);
-                self.leading.peers[from.index()] =
-                    Peer { matched: Some(matched), counted: counted.max(peer.counted), sent, ..peer };
-                if sent == matched && sent < self.disk.end() {
-                    self.leading.peers[from.index()].sent = self.ship(from, sent, true, context);
+                (peer.matched, peer.counted) = (Some(matched), counted.max(peer.counted));
+                peer.sent = peer.sent.max(matched);
+                let delay =
+                    if self.settings.required_acks() == 0 { self.settings.ack_delay() } else { Span::ZERO };
+                if peer.window.acknowledge(matched, delay, context.monotonic_clock()) || peer.sent == matched
+                {
+                    self.ship_backlog(from, context);
                 }
             }
+            // What the backup asks for may still be on its way. If it isn't, the backup will ask again.
+            Next::From(_) | Next::Base { .. }
+                if peer.requested == Some(next) && is_congested(from, self.settings.resend, context)
+                    || peer.has_long_pipeline() && peer.window.is_new(context.monotonic_clock()) => {}
             Next::From(_) | Next::Base { .. } => {
-                let sent = self.ship_next(from, next, context);
-                self.leading.peers[from.index()] = Peer { matched: Some(have), counted, sent, ..peer };
+                (peer.matched, peer.counted, peer.requested) = (Some(have), counted, Some(next));
+                peer.window.reset_backoff();
+                self.record_sent(from, self.ship_next(from, next, context), context);
             }
         }
         self.measure_lag(from, context);
@@ -271,7 +307,12 @@ impl PrimaryBackup {
             self.reread(context);
         }
         self.retry_session_reads(context);
-        self.disk.compact(self.applied);
+        let receivers = self.log_receivers(context);
+        let responsive = |backup: NodeId| {
+            Some(&self.leading.peers[backup.index()]).filter(|peer| peer.window.is_responsive())
+        };
+        let sent_to_all = receivers.filter_map(responsive).map(|peer| peer.sent).min();
+        self.disk.compact(sent_to_all.map_or(self.applied, |sent| sent.min(self.applied)));
         self.start_unlocked_writes(context);
     }
 
@@ -316,7 +357,9 @@ impl PrimaryBackup {
             ReadAt::Session => ReadAt::Primary,
             mode => mode,
         };
-        if !self.has_committed_inherited_log() {
+        if self.refuses_in_isolation() {
+            context.reply(request, Answer::Refused(Reason::NoMajority));
+        } else if !self.has_committed_inherited_log() {
             self.leading.reads.held.push(request);
         } else if !self.confirms_reads(mode) {
             self.reply_as_primary(request, self.machine.read(request.call.key()), context);
@@ -426,19 +469,24 @@ impl PrimaryBackup {
         }
         let end = self.disk.end();
         for backup in self.log_receivers(context) {
-            let peer = self.leading.peers[backup.index()];
-            // Resend only to a backup that has made no progress since the timer was set.
-            if peer.lags(end) && peer.matched == peer.matched_before {
-                let from = peer.matched.unwrap_or(end);
-                self.leading.peers[backup.index()].sent = self.ship(backup, from, true, context);
+            let peer = &mut self.leading.peers[backup.index()];
+            let is_stalled = peer.lags(end) && peer.matched == peer.matched_before;
+            if is_stalled && peer.window.is_resend_due(backup, self.settings.resend, context) {
+                let last = match (peer.has_long_pipeline(), peer.sent, peer.matched.unwrap_or(end)) {
+                    (true, sent, _) => self.probe(backup, sent, context),
+                    (false, _, matched) => self.ship(backup, matched, true, context),
+                };
+                self.record_sent(backup, last, context);
             }
         }
         let Reads { asking, round, confirmed, .. } = &self.leading.reads;
         if !asking.is_empty() {
             let message = Message::Confirm { epoch: self.disk.epoch.get(), round: *round };
-            for node in self.others().filter(|&node| !confirmed.contains(node)) {
-                context.send(node, message.clone());
-            }
+            self.send_unless_congested(
+                self.others().filter(|&node| !confirmed.contains(node)),
+                &message,
+                context,
+            );
         }
         self.arm_resend_timer(context);
     }

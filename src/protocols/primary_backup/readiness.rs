@@ -13,6 +13,7 @@ impl PrimaryBackup {
         let reads = check.is_read().then(|| self.read_mode(check.level));
         match self.role {
             _ if reads == Some(ReadAt::Any) => Readiness::Serves,
+            Role::Primary if self.refuses_in_isolation() => Readiness::Unavailable,
             Role::Primary => {
                 Readiness::with_quorum(self.has_enough_backups(check), Nodes::first(self.nodes.into()))
             }

@@ -36,8 +36,8 @@ settings! {
         phi: u64 = count("Phi threshold", 1..=16, 8),
         /// How often nodes send each other heartbeats. It applies only with automatic failover or a controller.
         heartbeat: Span = time("Heartbeat interval", ms(1)..=seconds(10), ms(50)),
-        /// A primary that steps down when it loses contact with a majority accepts fewer writes that will be lost. It applies
-        /// only with automatic failover and epochs.
+        /// A primary that steps down when it loses contact with a majority accepts fewer writes that will be lost. With a
+        /// controller, it refuses writes and primary reads until it hears the controller again. Otherwise this needs automatic failover and epochs.
         without_majority: WithoutMajority = choice("Primary without a majority", WithoutMajority::Continues),
         /// With manual demotion, a replaced primary keeps serving its clients until you demote it, or it is asked to vote. It
         /// applies only with epochs.
@@ -133,6 +133,11 @@ impl Settings {
     /// How many backups the primary waits for before it commits.
     pub(super) fn awaited_acks(&self) -> usize {
         self.required_acks().saturating_sub(usize::from(self.flaw == Flaw::CountsOneAckTooMany))
+    }
+
+    /// How long a backup holds back an acknowledgement that the primary isn't waiting for.
+    pub(super) fn ack_delay(&self) -> Span {
+        Span(self.resend.0 / 2)
     }
 
     /// Whether a failed primary is replaced without an operator, by the replicas or by the controller.

@@ -104,7 +104,7 @@ impl PrimaryBackup {
         if self.role == Role::Primary {
             for backup in self.others() {
                 let name = Endpoint::from(backup);
-                let peer = self.leading.peers.get(backup.index()).copied().unwrap_or_default();
+                let peer = self.leading.peers.get(backup.index()).cloned().unwrap_or_default();
                 marks.push((format!("sent to {name}"), peer.sent));
                 marks.extend(peer.matched.map(|matched| (format!("acknowledged by {name}"), matched)));
                 acknowledged.push((backup, peer.matched.unwrap_or(0)));
@@ -133,7 +133,7 @@ impl PrimaryBackup {
 
     fn backups(&self) -> TableView {
         let rows = self.others().map(|backup| {
-            let peer = self.leading.peers.get(backup.index()).copied().unwrap_or_default();
+            let peer = self.leading.peers.get(backup.index()).cloned().unwrap_or_default();
             let matched =
                 peer.matched.map_or_else(|| "no reply yet".to_owned(), |matched| matched.to_string());
             let lag = self.disk.end().saturating_sub(peer.matched.unwrap_or(0));

@@ -38,9 +38,11 @@ pub(super) fn caption(message: &Message) -> Option<Caption> {
         Message::Store { content: Content::Siblings(siblings), owner: None, .. } => with_vector(siblings)?,
         Message::Store { content, .. } => carrying("hint", content)?,
         Message::Fetched(_, Some(content)) => carrying("has", content)?,
-        Message::Repair(_, content) => carrying("repair", content)?,
+        Message::Repair { content, .. } => carrying("repair", content)?,
         Message::Handoff(_, content) => carrying("hand off", content)?,
-        Message::Stored(..) | Message::Taken(..) => Caption::word(Topic::Acknowledgement, "ack"),
+        Message::Stored(..) | Message::Repaired(..) | Message::Taken(..) => {
+            Caption::word(Topic::Acknowledgement, "ack")
+        }
         Message::Fetch(..) => Caption::word(Topic::Plain, "read"),
         Message::Fetched(_, None) => Caption::word(Topic::Plain, "empty"),
         Message::Trees(places) if places.iter().all(|(place, _)| place.level == 0) => {

@@ -3,7 +3,7 @@
 use netsplit_sim::regions::Regions;
 
 use super::levels::{Level, by_region, majority};
-use super::{Rules, Scope, Settings, Versions, ring};
+use super::{ReadRepair, Rules, Scope, Settings, Versions, ring};
 use crate::describe::tolerance as of;
 use crate::guarantees::AtLevels;
 use crate::prelude::*;
@@ -27,6 +27,7 @@ impl Guarantees for Settings {
         let keeps_deletes = rules.tombstone_lifetime().is_none();
         if keeps_deletes && overlap.everywhere > 0 {
             promises.extend([Promise::ReadYourWrites, Promise::NoLostWrites]);
+            promises.extend(has_monotonic_reads(&rules).then_some(Promise::MonotonicReads));
         } else if keeps_deletes && overlap.at_a_site > 0 {
             promises.push(Promise::ReadLocalWrites);
         }
@@ -94,6 +95,9 @@ impl Guarantees for Settings {
                     "At these consistency levels the quorums don’t always overlap, so a read can miss the latest write."
                 }
             },
+            _ if has_monotonic_reads(&rules) => {
+                "Writes are ordered by their coordinators’ clocks, so an earlier write can win over a later one."
+            }
             Promise::Linearizable if rules.versions == Versions::Vectors => {
                 "Overlapping quorums aren’t enough, because a read can return siblings, or a value that a later read misses."
             }
@@ -107,6 +111,15 @@ impl Guarantees for Settings {
     fn calls(&self) -> Vec<CallKind> {
         vec![CallKind::Read, CallKind::Write, CallKind::Delete]
     }
+}
+
+/// Whether every read leaves its result on as many replicas as an acknowledged write is on, so that later reads find it too.
+fn has_monotonic_reads(rules: &Rules) -> bool {
+    let covers_write = match (rules.read_level(), rules.write_level()) {
+        (Level::Any(r), Level::Any(w)) => r >= w,
+        (read, write) => read == write,
+    };
+    rules.repair == ReadRepair::Blocking && rules.versions == Versions::Timestamps && covers_write
 }
 
 /// The minimum number of replicas that a read quorum and a write quorum share, over all keys. The overlap is

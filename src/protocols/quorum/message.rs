@@ -22,7 +22,14 @@ pub enum Message {
     Stored(OpId, Version),
     Fetch(OpId, Key),
     Fetched(OpId, Option<Content>),
-    Repair(Key, Content),
+    Repair {
+        key: Key,
+        content: Content,
+        /// The read that waits for this repair.
+        blocks: Option<OpId>,
+    },
+    /// Acknowledges a repair that a read waits for, by the digest of its content. It is labelled as a `Stored`.
+    Repaired(OpId, u64),
     Forward(Request, Option<Token>),
     Forwarded(OpId, Answer, Option<Token>),
     Handoff(Key, Content),
@@ -84,14 +91,17 @@ impl protocol::Message for Message {
                 let kind = if owner.is_some() { Kind::Hint } else { Kind::Store };
                 (kind, 10 + content.bytes(), Some(*op), Some((*key, *version)))
             }
-            Self::Stored(op, _) => (Kind::Stored, 10, Some(*op), None),
+            Self::Stored(op, _) | Self::Repaired(op, _) => (Kind::Stored, 10, Some(*op), None),
             Self::Fetch(op, _) => (Kind::Fetch, 4, Some(*op), None),
             Self::Fetched(op, content) => {
                 (Kind::Fetched, content.as_ref().map_or(0, Content::bytes), Some(*op), None)
             }
-            Self::Repair(key, content) => {
-                (Kind::Repair, content.bytes(), content.newest().map(|cell| cell.op), of(content, *key))
-            }
+            Self::Repair { key, content, blocks } => (
+                Kind::Repair,
+                content.bytes(),
+                blocks.or(content.newest().map(|cell| cell.op)),
+                of(content, *key),
+            ),
             Self::Forward(request, token) => {
                 (Kind::Forward, 24 + words(token.as_ref()), Some(request.op), None)
             }
@@ -118,7 +128,7 @@ impl protocol::Message for Message {
         match self {
             Self::Store { content, .. }
             | Self::Fetched(_, Some(content))
-            | Self::Repair(_, content)
+            | Self::Repair { content, .. }
             | Self::Handoff(_, content) => content.forge(value),
             Self::Exchange(gives, _) => gives.iter_mut().for_each(|(_, content)| content.forge(value)),
             Self::Forward(request, _) => {
@@ -127,6 +137,7 @@ impl protocol::Message for Message {
                 }
             }
             Self::Stored(..)
+            | Self::Repaired(..)
             | Self::Fetch(..)
             | Self::Fetched(_, None)
             | Self::Forwarded(..)

@@ -5,8 +5,8 @@
 //! Each key is on N nodes, its **preference list**: clockwise on a ring from a hash of the key (4.3). Any node may
 //! take any request: it becomes the **coordinator** of that operation. A write goes to all N replicas; the client is
 //! answered when W of them have it on disk. A read asks all N, and is answered with what the first R replies say
-//! together. A coordinator may also ask no more replicas than it waits for, and the rest only when those are silent.
-//! It then prefers the nearest replicas (`nearness`), and avoids those that don't respond (`detector`).
+//! together. A coordinator may also ask no more replicas than it waits for, and the rest only when those are silent;
+//! Cassandra does that for reads. It then prefers the nearest replicas (`nearness`), and avoids those that don't respond (`detector`).
 //!
 //! **Versions.** With *timestamps*, a write gets its coordinator's clock as its version and the newest wins, always:
 //! last write wins, by timestamp and then by node. A slow clock makes a write that loses against older ones,
@@ -22,7 +22,8 @@
 //! seen by one read and missed by a later one. [`crate::atomic_register`] closes that gap.
 //!
 //! **Read repair** (section 5): when all replies are in, or time is up, the coordinator sends what they say together
-//! to the replicas that showed less.
+//! to the replicas that showed less. **Blocking** read repair is Cassandra's: the coordinator repairs only the read's quorum, and
+//! responds once that is done. If any two read quorums overlap, successive reads then never go backwards.
 //!
 //! **Sloppy quorum and hinted handoff** (4.6): when a node of the list is silent, the next node on the ring stands
 //! in: it keeps the write apart from its own copies, with a hint that names the owner, and counts towards W. It hands
@@ -90,6 +91,7 @@ use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::ClientId;
 use netsplit_sim::regions::Regions;
 
+use crate::parts::flow::is_congested;
 use crate::parts::merkle::Merkle;
 use crate::prelude::*;
 
@@ -100,6 +102,7 @@ pub use content::{Content, Sibling, Siblings};
 use detector::Silent;
 pub use disk::Disk;
 pub use flaws::Flaw;
+use hinted_handoff::Handoff;
 pub use message::{Kind, Message};
 use nearness::Distance;
 pub use portable::Parcel;
@@ -129,8 +132,8 @@ pub struct Quorum {
     silent: OrderedMap<NodeId, Silent>,
     distances: OrderedMap<NodeId, Distance>,
 
-    /// The owners that this node keeps hints for, and how long it waits before it tries each again.
-    handoffs: OrderedMap<NodeId, Span>,
+    /// The owners that this node keeps hints for.
+    handoffs: OrderedMap<NodeId, Handoff>,
 
     /// Merkle trees of its copies, rebuilt from the disk.
     trees: Option<Merkle>,
@@ -280,12 +283,18 @@ impl Protocol for Quorum {
                 context.send(from, Message::Stored(op, version));
             }
             Message::Stored(op, version) => self.stored(op, version, from, context),
+            Message::Repaired(op, digest) => self.repaired(op, digest, from, context),
             Message::Fetch(op, key) => {
                 let content = self.local(key);
                 context.send(from, Message::Fetched(op, content));
             }
             Message::Fetched(op, content) => self.fetched(op, content, from, context),
-            Message::Repair(key, content) => self.keep(key, &content, context),
+            Message::Repair { key, content, blocks } => {
+                self.keep(key, &content, context);
+                if let Some(read) = blocks {
+                    context.send(from, Message::Repaired(read, content.digest(key)));
+                }
+            }
             Message::Forward(request, token) => {
                 if let Call::Write { value, .. } = request.call {
                     self.write(Asker::Node(from), request, value, token, context);
@@ -297,6 +306,8 @@ impl Protocol for Quorum {
                 context.send(from, Message::Taken(key, content.digest(key)));
             }
             Message::Taken(key, digest) => self.taken(from, key, digest, context),
+            // An earlier round's keys may still be queued on the link. A later round makes up for this one.
+            Message::Trees(_) | Message::Leaves(_) if is_congested(from, self.rules.interval, context) => {}
             Message::Trees(places) => self.compare_trees(from, &places, context),
             Message::Leaves(leaves) => self.compare_leaves(from, &leaves, context),
             Message::Exchange(gives, wants) => self.exchange(from, gives, &wants, context),

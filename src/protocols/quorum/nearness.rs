@@ -28,7 +28,7 @@ pub(super) struct Distance {
 impl Quorum {
     /// A replica that hasn't been measured comes as early as its site allows, so that each one is tried.
     pub(super) fn sort_nearest_first(&self, replicas: &mut [NodeId]) {
-        if !self.rules.asks_minimum() {
+        if !self.rules.reads_minimum() {
             return;
         }
         let is_remote = |node: NodeId| self.regions.of(node) != self.regions.of(self.me);
@@ -52,7 +52,7 @@ impl Quorum {
         let mut due = Nodes::default();
         for &node in replicas.iter().filter(|node| !chosen.contains(**node)) {
             let Some(mut distance) = self.distances.get(&node).copied() else { continue };
-            if self.rules.asks_minimum() && self.need(level, key, asked).takes(node) {
+            if self.rules.reads_minimum() && self.need(level, key, asked).takes(node) {
                 distance.passes = distance.passes.saturating_add(1);
                 self.distances.insert(node, distance);
                 if distance.passes >= PASSES && self.is_timing_over(distance, context) {
@@ -68,7 +68,7 @@ impl Quorum {
     }
 
     pub(super) fn start_measuring(&mut self, node: NodeId, op: OpId, context: &Context<'_, Self>) {
-        if !self.rules.asks_minimum() {
+        if !self.rules.reads_minimum() {
             return;
         }
         let mut distance = self.distances.get(&node).copied().unwrap_or_default();

@@ -7,7 +7,7 @@ use super::commit_wait::Delayed;
 use super::content::Content;
 use super::levels::Level;
 use super::writing::Asker;
-use super::{Flaw, Message, Note, Quorum, Timer, Versions};
+use super::{Flaw, Message, Note, Quorum, ReadRepair, Timer, Versions};
 use crate::prelude::*;
 
 #[derive(Clone)]
@@ -15,6 +15,8 @@ pub(super) struct Read {
     request: Request,
     replies: Vec<(NodeId, Option<Content>)>,
     asked: Nodes,
+    /// With blocking read repair, once a quorum has replied: the replicas of that quorum that haven't stored its result yet.
+    stale: Option<Nodes>,
     answered: bool,
     deadline: TimerId,
     silence: Option<TimerId>,
@@ -45,11 +47,12 @@ impl Quorum {
             asked.insert(self.me);
             replies.push((self.me, self.local(key)));
         }
-        let may_ask_more = self.rules.asks_minimum() || self.rules.is_sloppy();
+        let may_ask_more = self.rules.reads_minimum() || self.rules.is_sloppy();
         let deadline = context.set_timer(self.rules.timeout, Timer::ReadDeadline(op));
         let silence = may_ask_more.then(|| context.set_timer(self.rules.silence, Timer::Silence(op)));
-        self.reads.insert(op, Read { request, replies, asked, answered: false, deadline, silence });
-        let first = if self.rules.asks_minimum() { level } else { Level::Any(self.rules.n) };
+        self.reads
+            .insert(op, Read { request, replies, asked, stale: None, answered: false, deadline, silence });
+        let first = if self.rules.reads_minimum() { level } else { Level::Any(self.rules.n) };
         self.send_fetches(op, first, context);
         self.ask_fallbacks(op, self.need_fallbacks(level, key, context).count() as usize, context);
         self.finish_read(op, context);
@@ -79,6 +82,7 @@ impl Quorum {
         context: &mut Context<'_, Self>,
     ) {
         if let Some(read) = self.reads.get_mut(&op)
+            && read.stale.is_none()
             && read.replies.iter().all(|(node, _)| *node != from)
         {
             read.replies.push((from, content));
@@ -100,16 +104,40 @@ impl Quorum {
                 self.is_enough(level, read.request.call.key(), replied)
             }
         };
-        if !read.answered && enough {
+        if !read.answered && enough && self.is_quorum_repaired(op, context) {
             if let Some(read) = self.reads.get_mut(&op) {
                 read.answered = true;
             }
             self.answer_read(op, context);
         }
         let Some(read) = self.reads.get(&op) else { return };
-        if read.answered && read.replies.len() >= read.asked.count() as usize {
+        if read.answered && (read.stale.is_some() || read.replies.len() >= read.asked.count() as usize) {
             context.cancel_timer(read.deadline);
             self.close_read(op, context);
+        }
+    }
+
+    /// Whether the read may respond. The first call starts a blocking read repair, if that is on.
+    fn is_quorum_repaired(&mut self, op: OpId, context: &mut Context<'_, Self>) -> bool {
+        if self.reads[&op].stale.is_none() && self.rules.repair == ReadRepair::Blocking {
+            let Read { request, replies, .. } = self.reads[&op].clone();
+            let stale = self.repair(request.call.key(), &replies, Some(op), context);
+            self.reads.get_mut(&op).expect("the read is still open").stale = Some(stale);
+        }
+        self.reads[&op].stale.is_none_or(|stale| stale.is_empty())
+    }
+
+    pub(super) fn repaired(&mut self, op: OpId, digest: u64, from: NodeId, context: &mut Context<'_, Self>) {
+        // An earlier attempt of the same read may have repaired the replica with an older value.
+        let awaited = self
+            .reads
+            .get(&op)
+            .and_then(|read| Some(self.merge_replies(&read.replies)?.digest(read.request.call.key())));
+        if let Some(Read { stale: Some(stale), .. }) =
+            self.reads.get_mut(&op).filter(|_| awaited == Some(digest))
+        {
+            *stale = stale.iter().filter(|node| *node != from).collect();
+            self.finish_read(op, context);
         }
     }
 
@@ -146,7 +174,7 @@ impl Quorum {
     pub(super) fn read_silence(&mut self, op: OpId, context: &mut Context<'_, Self>) {
         let Some(read) = self.reads.get_mut(&op) else { return };
         read.silence = None;
-        if read.answered {
+        if read.answered || read.stale.is_some() {
             return;
         }
         let silent = (read.asked.count() as usize).saturating_sub(read.replies.len());
@@ -187,23 +215,35 @@ impl Quorum {
         if let Some(silence) = read.silence {
             context.cancel_timer(silence);
         }
-        let key = read.request.call.key();
-        let Some(best) = self.merge_replies(&read.replies).filter(|_| self.rules.repairs()) else { return };
-        let mut repaired = false;
-        for (node, content) in read.replies {
-            if content.as_ref() == Some(&best) || !self.holds(node, key) {
-                continue;
-            }
-            repaired = true;
+        if self.rules.repair == ReadRepair::On {
+            self.repair(read.request.call.key(), &read.replies, None, context);
+        }
+    }
+
+    /// Sends the merged replies to the replicas that showed less, and returns those other than this node.
+    fn repair(
+        &mut self,
+        key: Key,
+        replies: &[(NodeId, Option<Content>)],
+        blocks: Option<OpId>,
+        context: &mut Context<'_, Self>,
+    ) -> Nodes {
+        let Some(best) = self.merge_replies(replies) else { return Nodes::default() };
+        let is_stale = |(node, content): &&(NodeId, Option<Content>)| {
+            content.as_ref() != Some(&best) && self.holds(*node, key)
+        };
+        let stale: Vec<NodeId> = replies.iter().filter(is_stale).map(|(node, _)| *node).collect();
+        for &node in &stale {
             if node == self.me {
                 self.keep(key, &best, context);
             } else {
-                context.send(node, Message::Repair(key, best.clone()));
+                context.send(node, Message::Repair { key, content: best.clone(), blocks });
             }
         }
-        if repaired {
+        if !stale.is_empty() {
             context.note(Note::ReadRepaired);
         }
+        stale.into_iter().filter(|node| *node != self.me).collect()
     }
 
     /// This node's copy of a key, merged with its hints for that key.

@@ -22,7 +22,8 @@ settings! {
         /// What the coordinator does when too few replicas respond. Refusing keeps read and write quorums overlapping, if
         /// R + W > N. Accepting keeps the store available.
         short: MissedQuorum = choice("Missed quorum", MissedQuorum::Refuse),
-        /// After a read, stale replicas get the newest version.
+        /// After a read, stale replicas get the newest version. Blocking repair, as in Cassandra, delays the response until the
+        /// read’s quorum has that version, so successive majority reads never go backwards.
         repair: ReadRepair = choice("Read repair", ReadRepair::On),
         /// How many replicas each key has. The nodes form a ring, and a key is stored on the first N nodes clockwise from its
         /// hash.
@@ -71,6 +72,7 @@ choices! {
     pub enum ReadRepair {
         On = "on" | "on",
         Off = "off" | "off",
+        Blocking = "blocking" | "blocking",
     }
 }
 
@@ -78,6 +80,7 @@ choices! {
     pub enum Contacted {
         All = "all" | "all N",
         Minimum = "minimum" | "only R or W",
+        MinimumForReads = "minimum-for-reads" | "only R, but all N for writes",
     }
 }
 
@@ -127,12 +130,12 @@ impl Rules {
         self.short == MissedQuorum::Accept
     }
 
-    pub(super) fn repairs(&self) -> bool {
-        self.repair == ReadRepair::On
+    /// Whether a read first contacts only as many replicas as its quorum needs.
+    pub(super) fn reads_minimum(&self) -> bool {
+        self.ask != Contacted::All
     }
 
-    /// Whether the coordinator first contacts only as many replicas as the quorum needs.
-    pub(super) fn asks_minimum(&self) -> bool {
+    pub(super) fn writes_minimum(&self) -> bool {
         self.ask == Contacted::Minimum
     }
 

@@ -17,7 +17,6 @@ use crate::parts::version_vector::{Actor, Dot, Seen};
 use crate::prelude::*;
 
 const TOO_OLD: Answer = Answer::Unknown(parts::Refusal::TooOld.reason());
-const TOO_MANY: Answer = Answer::Refused(Refusal::TooManySiblings.reason());
 
 /// The recipient of a write's response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,12 +72,21 @@ impl Quorum {
             return;
         }
         let key = request.call.key();
-        if !self.can_coordinate(self.rules.level(request), key) {
-            return Self::respond(asker, request, Answer::Refused(Reason::NoLocalReplica), None, context);
+        // A write that was begun before its shard moved can't be refused any more.
+        if !self.can_coordinate(self.rules.level(request), key) && self.disk.memory.of(op) == Remembered::New
+        {
+            return Self::respond(
+                asker,
+                request,
+                Answer::RefusedAttempt(Reason::NoLocalReplica),
+                None,
+                context,
+            );
         }
         match self.disk.memory.of(op) {
-            Remembered::Refused => Self::respond(asker, request, TOO_MANY, None, context),
-            Remembered::Forgotten => Self::respond(asker, request, TOO_OLD, None, context),
+            Remembered::Refused | Remembered::Forgotten => {
+                Self::respond(asker, request, TOO_OLD, None, context);
+            }
             Remembered::Begun(version) => match self.rules.versions {
                 Versions::Timestamps => {
                     let content = Content::Stamped(Cell { value, version, op });
@@ -136,13 +144,11 @@ impl Quorum {
             Some(Content::Siblings(siblings)) => Rc::clone(siblings),
             Some(Content::Stamped(_)) | None => Rc::default(),
         };
-        self.sync(context);
         if held.count_unseen(&seen) >= MAX_SIBLINGS {
-            // Remember the refusal, so that a duplicate of the request can't perform the write later.
-            self.disk.memory.refuse(op);
-            Self::respond(asker, request, TOO_MANY, None, context);
-            return;
+            let answer = Answer::RefusedAttempt(Refusal::TooManySiblings.reason());
+            return Self::respond(asker, request, answer, None, context);
         }
+        self.sync(context);
         if self.disk.life.get() == 0 {
             self.disk.life.set(Actor::life(self.disk.generation.get(), context.clock()));
         }
@@ -177,7 +183,7 @@ impl Quorum {
             self.keep(key, &content, context);
             confirmed.insert(self.me);
         }
-        let may_ask_more = self.rules.asks_minimum() || self.rules.is_sloppy();
+        let may_ask_more = self.rules.writes_minimum() || self.rules.is_sloppy();
         let write = Write {
             asker,
             request,
@@ -193,7 +199,7 @@ impl Quorum {
         };
         self.writes.insert(op, write);
         let first =
-            if self.rules.asks_minimum() { self.rules.level(request) } else { Level::Any(self.rules.n) };
+            if self.rules.writes_minimum() { self.rules.level(request) } else { Level::Any(self.rules.n) };
         self.send_stores(op, first, context);
         self.send_to_fallbacks(op, self.need_fallbacks(self.rules.level(request), key, context), context);
         self.finish_write(op, context);
@@ -382,6 +388,11 @@ impl Quorum {
         let Some(relay) = self.relays.remove(&op) else { return };
         context.cancel_timer(relay.deadline);
         context.cancel_timer(relay.silence);
+        let answer = match answer {
+            // Another replica that was tried may still accept the write.
+            Answer::RefusedAttempt(why) if relay.tried.count() > 1 => Answer::Unknown(why),
+            answer => answer,
+        };
         Self::respond(Asker::Client, relay.request, answer, token, context);
     }
 

@@ -176,7 +176,7 @@ impl Raft {
     /// A follower acknowledged entries. A joining node or a transfer's target may now have caught up, and a
     /// leaving node may now know of its removal.
     pub(super) fn on_follower_progress(&mut self, from: NodeId, context: Ctx<'_, '_>) {
-        let peer = self.peers[from.index()];
+        let acked_round = self.peers[from.index()].acked_round;
         if let Some(joining) = &mut self.joining
             && joining.node == from
         {
@@ -185,7 +185,7 @@ impl Raft {
         }
         if let Some(leaving) = &self.leaving
             && leaving.node == from
-            && leaving.notice_round.is_some_and(|round| peer.acked_round >= round)
+            && leaving.notice_round.is_some_and(|round| acked_round >= round)
         {
             self.leaving = None;
         }

@@ -6,17 +6,12 @@ use super::{
     Announcement, Ctx, Entry, Flaw, Message, Note, Outcome, Raft, ReadMode, Role, Snapshot, Timer, What,
     version,
 };
+use crate::parts::flow::{BATCH, Window};
 use crate::prelude::*;
 use crate::texts;
 
-/// The most entries in one message.
-const BATCH: usize = 64;
-/// The most unacknowledged messages with entries that a follower can have. Later entries wait, and are
-/// batched.
-const PIPELINE: u8 = 8;
-
 /// A follower's progress, as the leader sees it.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Peer {
     /// The next entry to send (the paper's `nextIndex`).
     pub(super) next: u64,
@@ -30,8 +25,8 @@ pub(super) struct Peer {
     pub(super) responded: bool,
     /// Whether the leader is still looking for the index where their logs match, one message at a time.
     pub(super) probing: bool,
-    /// An estimate of how many messages with entries are unacknowledged.
-    in_flight: u8,
+    /// The unacknowledged messages with entries. Once it is full, later entries wait, and are batched.
+    window: Window,
 }
 
 #[watched]
@@ -42,7 +37,7 @@ impl Peer {
 
     /// Whether another message may be in flight to the follower.
     fn has_room(&self) -> bool {
-        self.in_flight < if self.probing { 1 } else { PIPELINE }
+        if self.probing { self.window.is_empty() } else { self.window.has_room() }
     }
 }
 
@@ -105,11 +100,16 @@ impl Raft {
     pub(super) fn send_to_all(&mut self, context: Ctx<'_, '_>) {
         let end = self.disk.log.end();
         for node in self.recipients().iter() {
-            let peer = &self.peers[node.index()];
-            if peer.next <= end && peer.has_room() {
+            if self.peers[node.index()].next <= end && self.takes_entries(node, context) {
                 self.send_entries(node, context);
             }
         }
+    }
+
+    #[inline(always)]
+    fn takes_entries(&self, follower: NodeId, context: Ctx<'_, '_>) -> bool {
+        let peer = &self.peers[follower.index()];
+        peer.has_room() && peer.window.takes_batch(follower, self.settings.capped_heartbeat(), context)
     }
 
     /// Starts a round of heartbeats, which carry new entries where there are any.
@@ -126,32 +126,35 @@ impl Raft {
 
     pub(super) fn heartbeat(&mut self, context: Ctx<'_, '_>) {
         self.heartbeat_timer = self.start_timer(self.settings.capped_heartbeat(), Timer::Heartbeat, context);
-        for peer in &mut self.peers {
-            // A message that got no response within a heartbeat interval may be lost, and must not block
-            // later ones.
-            peer.in_flight = 0;
+        for node in self.recipients().iter() {
+            // A probe is repeated in case it was lost. The loss of any other message shows when the follower rejects a heartbeat.
+            let peer = &mut self.peers[node.index()];
+            if peer.window.is_resend_due(node, self.settings.capped_heartbeat(), context) && peer.probing {
+                peer.window.clear();
+            }
         }
         self.begin_round(context);
     }
 
-    /// Sends a node its next entries, an empty heartbeat, or the snapshot if those entries have been
-    /// compacted.
+    /// Sends a node its next entries, or the snapshot if those have been compacted. If there are none, or no room for them, it
+    /// sends an empty heartbeat.
     pub(super) fn send_entries(&mut self, to: NodeId, context: Ctx<'_, '_>) {
-        let (term, round) = (self.term(), self.reads.round);
+        let (term, round, now) = (self.term(), self.reads.round, context.monotonic_clock());
+        let most = if self.takes_entries(to, context) { BATCH } else { 0 };
         let peer = &mut self.peers[to.index()];
-        let prev_index = peer.next.saturating_sub(1);
-        let Some(prev_term) = self.disk.term_at(prev_index) else {
+        let prev_index = peer.next.saturating_sub(1).max(self.disk.log.start());
+        if peer.next <= prev_index && most > 0 && prev_index > 0 {
             let snapshot = Rc::clone(&self.disk.snapshot);
-            peer.next = snapshot.index + 1;
-            peer.probing = true;
-            peer.in_flight = 1;
+            (peer.next, peer.probing) = (snapshot.index + 1, true);
+            peer.window.record(snapshot.index, now);
             context.send(to, Message::InstallSnapshot { term, round, snapshot });
             return;
-        };
+        }
+        let Some(prev_term) = self.disk.term_at(prev_index) else { return };
         let entries: Vec<Entry> =
-            self.disk.log.from(peer.next).take(BATCH).map(|(_, entry)| entry.clone()).collect();
+            self.disk.log.from(peer.next).take(most).map(|(_, entry)| entry.clone()).collect();
         if !entries.is_empty() {
-            peer.in_flight = peer.in_flight.saturating_add(1);
+            peer.window.record(prev_index + entries.len() as u64, now);
         }
         if !peer.probing {
             // Pipelining: assume that the entries will arrive, so that the next ones don't wait for the
@@ -178,7 +181,7 @@ impl Raft {
         }
         let peer = &mut self.peers[from.index()];
         peer.responded = true;
-        peer.in_flight = peer.in_flight.saturating_sub(1);
+        peer.window.reset_backoff();
         let confirms = round > peer.acked_round
             && self.reads.shortfall.record_progress(self.reads.confirmed, peer.acked_round, round);
         peer.acked_round = round.max(peer.acked_round);
@@ -189,7 +192,11 @@ impl Raft {
                 peer.matched = index.max(peer.matched);
                 peer.matched_round = round.max(peer.matched_round);
                 peer.next = peer.next.max(index + 1);
-                peer.probing = false;
+                peer.window.acknowledge(index, Span::ZERO, context.monotonic_clock());
+                if std::mem::take(&mut peer.probing) {
+                    // The entries of a probe are sent again, so they must not hold the window shut.
+                    peer.window.clear();
+                }
                 if commits {
                     self.advance_commit_index(context);
                 }
@@ -209,7 +216,7 @@ impl Raft {
                 }
                 if is_current || lost_disk {
                     peer.probing = true;
-                    peer.in_flight = 0;
+                    peer.window.clear();
                     peer.next = next.max(peer.matched + 1);
                     self.send_entries(from, context);
                 }
@@ -219,9 +226,8 @@ impl Raft {
             if confirms {
                 self.confirm_rounds(context);
             }
-            let end = self.disk.log.end();
-            let peer = &self.peers[from.index()];
-            if peer.next <= end && peer.has_room() && self.recipients().contains(from) {
+            let has_backlog = self.peers[from.index()].next <= self.disk.log.end();
+            if has_backlog && self.takes_entries(from, context) && self.recipients().contains(from) {
                 self.send_entries(from, context);
             }
         }
@@ -251,7 +257,7 @@ impl Raft {
     /// Commits the last entry that a majority has, and all earlier ones, if that entry is from the current
     /// term (section 5.4.2).
     pub(super) fn advance_commit_index(&mut self, context: Ctx<'_, '_>) {
-        // A handler runs only after the last disk write is done, so the leader's whole log counts.
+        // No response leaves before the leader's own flush is done, so its whole log counts.
         let index = self.majority_value(self.disk.log.end(), |peer| peer.matched);
         let of_this_term = self.disk.term_at(index) == Some(self.term());
         if index > self.committed && (of_this_term || self.settings.flaw == Flaw::CommitsOldTermsByCount) {
@@ -435,9 +441,15 @@ impl Raft {
             self.members_committed(context);
         }
         let every = self.settings.snapshot;
-        if every > 0 && self.committed >= self.disk.snapshot.index + every {
+        if every > 0 && self.committed >= self.disk.snapshot.index + every && !self.is_log_needed() {
             self.take_snapshot(context);
         }
+    }
+
+    /// Whether a follower is catching up, and hasn't been sent all committed entries yet.
+    fn is_log_needed(&self) -> bool {
+        let needs_log = |peer: &Peer| peer.next <= self.committed && peer.window.is_responsive();
+        self.role == Role::Leader && self.recipients().iter().any(|node| needs_log(&self.peers[node.index()]))
     }
 
     /// Replaces the committed entries with a snapshot. If a crash loses the unsynced snapshot, the disk still

@@ -19,7 +19,8 @@ settings! {
         reads: ReadMode = choice("Read mode", ReadMode::Index),
         /// A follower either redirects the client to the leader or forwards the request.
         routing: Routing = choice("Request routing", Routing::Redirect),
-        /// How many log entries a node keeps before it replaces them with a snapshot. 0 turns snapshots off.
+        /// How many log entries a node keeps before it replaces them with a snapshot. A leader waits for followers that are
+        /// catching up. 0 turns snapshots off.
         snapshot: u64 = count("Snapshot threshold", 0..=1_000_000, 200),
         /// How many nodes form the cluster at the start. The others are spares until you add them.
         members: u16 = replicas("Initial members", 1, u16::MAX),

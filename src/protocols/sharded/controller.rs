@@ -99,7 +99,7 @@ impl Sharded {
         let map = Rc::clone(&self.disk.records.map);
         if from != self.me {
             if report.version < map.version {
-                self.send(from, Message::Map(Rc::clone(&map)), context);
+                self.send_if_clear(from, Message::Map(Rc::clone(&map)), context);
             }
             let absent = context.roster().absent;
             let present = || self.up.iter().copied().filter(|node| !absent.contains(*node)).collect();

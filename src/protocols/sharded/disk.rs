@@ -28,6 +28,13 @@ pub struct Records {
     pub used: Rc<Vec<Configuration>>,
 }
 
+impl Records {
+    /// The members of a shard of which this node has a replica.
+    pub fn members(&self, id: ShardId) -> Option<&[NodeId]> {
+        self.copies.get(&id).map(|copy| &copy.shard.members[..])
+    }
+}
+
 #[derive(Clone)]
 pub struct Copy {
     pub shard: Shard,

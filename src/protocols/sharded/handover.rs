@@ -262,7 +262,7 @@ impl Sharded {
         if let Some(parts) =
             self.disk.records.copies.get(&shard).and_then(|copy| copy.image.as_deref()).map(digests)
         {
-            self.send(from, Message::Settled { shard, parts }, context);
+            self.send_if_clear(from, Message::Settled { shard, parts }, context);
         }
     }
 
@@ -296,8 +296,7 @@ impl Sharded {
         } else {
             self.packed(from, wanted)
         };
-        self.sent(&parcels);
-        self.send(by, Message::Fetched { to, from, parcels }, context);
+        self.send_if_clear(by, Message::Fetched { to, from, parcels }, context);
     }
 
     pub(super) fn fetched(
@@ -309,14 +308,24 @@ impl Sharded {
         context: &mut Context<'_, Self>,
     ) {
         self.received(&parcels);
-        self.sent.remove(&Sent::Fetch(to, from, by));
+        // Only new parts call for the next request. Otherwise every repeated response would be repeated for the rest of the move.
         if to != from {
+            let found = &self.collecting.or_default(to).found;
+            if parcels.iter().any(|(part, parcel)| !found.contains_key(&(*part, parcel.digest))) {
+                self.sent.remove(&Sent::Fetch(to, from, by));
+            }
             self.find(to, parcels);
             self.take_step(context);
             return;
         }
         let Some(copy) = self.disk.copy(to) else { return };
         if let State::Arriving(arrival) = &mut copy.state {
+            let is_known = |(part, parcel): &(Part, Parcel)| {
+                arrival.parcels.get(part).is_some_and(|own| own.digest == parcel.digest)
+            };
+            if parcels.iter().all(is_known) {
+                return;
+            }
             arrival.parcels.extend(parcels);
             self.save(context);
         }
@@ -422,7 +431,11 @@ impl Sharded {
             for &member in members.iter().filter(|member| !copy.installed.contains(member)) {
                 more = true;
                 if self.sent.insert(Sent::Settled(id, member)) {
-                    self.send(member, Message::Settled { shard: id, parts: Rc::clone(&parts) }, context);
+                    self.send_if_clear(
+                        member,
+                        Message::Settled { shard: id, parts: Rc::clone(&parts) },
+                        context,
+                    );
                 }
             }
             let waits = map.moves.iter().any(|moved| moved.to.id == id);

@@ -11,7 +11,7 @@ use netsplit_sim::sharding::Move;
 
 use super::disk::Arrival;
 use super::message::{Control, Message, Report};
-use super::{SILENT, Sharded};
+use super::{REPORT, SILENT, Sharded};
 use crate::prelude::*;
 
 /// The first ping follows this many intervals after a request, so that a busy pair of nodes rarely needs one.
@@ -29,6 +29,8 @@ pub(super) struct Health {
     turn: usize,
     /// The report intervals since the controller last said which nodes are running.
     without_controller: u32,
+    /// Whether that is longer than the failure timeout of supervised shards.
+    is_isolated: bool,
 }
 
 impl Health {
@@ -66,6 +68,7 @@ impl Sharded {
     pub(super) fn on_report_timer(&mut self, context: &mut Context<'_, Self>) {
         self.send_report(true, context);
         self.probe_routes();
+        self.report_isolation(context);
         for node in self.health.tick() {
             self.send_control(node, Control::Ping, context);
         }
@@ -81,6 +84,17 @@ impl Sharded {
                 // This expects a response from the chosen replica, so the replica gets pings.
                 self.target(shard);
             }
+        }
+    }
+
+    fn report_isolation(&mut self, context: &mut Context<'_, Self>) {
+        let Some(supervision) = self.supervision() else { return };
+        // The count includes the interval that has just begun. One lost report says nothing, however short the timeout is.
+        let silence = REPORT * u64::from(self.health.without_controller.saturating_sub(1));
+        let is_isolated = silence >= supervision.timeout.max(REPORT * SILENT.into());
+        self.disk.members.values_mut().for_each(|member| member.set_isolated(is_isolated));
+        if std::mem::replace(&mut self.health.is_isolated, is_isolated) != is_isolated {
+            context.request_survey();
         }
     }
 
@@ -127,6 +141,7 @@ impl Sharded {
         if from == self.leader.1 {
             self.silent[from.index()] = 0;
             self.health.without_controller = 0;
+            self.report_isolation(context);
             self.learn_health(up);
             // A spare node that hasn't started isn't on the list, but it hasn't failed.
             context.roster().absent.iter().for_each(|node| _ = self.health.silent.remove(&node));

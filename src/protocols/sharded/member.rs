@@ -118,6 +118,8 @@ pub trait Member: Any {
     ) -> MemberEffects;
     /// See [`Portable::set_membership`].
     fn set_membership(&mut self, membership: Membership);
+    /// See [`Portable::set_isolated`].
+    fn set_isolated(&mut self, is_isolated: bool);
     /// See [`Portable::on_membership`].
     fn on_membership(&mut self, environment: &mut Environment<'_>) -> MemberEffects;
     fn standing(&self) -> Standing;
@@ -267,6 +269,10 @@ impl<P: Portable> Member for Live<P> {
 
     fn set_membership(&mut self, membership: Membership) {
         self.replica.set_membership(membership);
+    }
+
+    fn set_isolated(&mut self, is_isolated: bool) {
+        self.replica.set_isolated(is_isolated);
     }
 
     fn on_membership(&mut self, environment: &mut Environment<'_>) -> MemberEffects {

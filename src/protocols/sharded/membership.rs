@@ -6,6 +6,7 @@
 use std::rc::Rc;
 
 use netsplit_sim::sharding::{Membership, Shard, ShardId, ShardMap};
+use netsplit_sim::time::Time;
 
 use super::message::{Control, ReplicaReport};
 use super::next_membership::{Liveness, Replica, next_membership};
@@ -19,6 +20,8 @@ use crate::supervision::Supervision;
 pub(super) struct Heartbeat {
     /// The heartbeat intervals since it arrived, or since this node became the leader.
     age: u64,
+    /// When it arrived, by the monotonic clock.
+    arrived: Option<Time>,
     standings: Vec<ReplicaReport>,
 }
 
@@ -53,7 +56,7 @@ impl Sharded {
         if self.is_leader() {
             self.observed.heartbeats.resize(self.silent.len(), Heartbeat::default());
             self.observed.heartbeats.iter_mut().for_each(|heartbeat| heartbeat.age += 1);
-            self.observed.heartbeats[self.me.index()] = Heartbeat { age: 0, standings };
+            self.observed.heartbeats[self.me.index()] = Heartbeat { age: 0, arrived: None, standings };
             self.review_memberships(context);
         } else if leader != self.me {
             self.send_control(leader, Control::Heartbeat(standings), context);
@@ -71,7 +74,7 @@ impl Sharded {
     ) {
         let has_proposal = standings.iter().any(|report| report.standing.proposal.is_some());
         let Some(heartbeat) = self.observed.heartbeats.get_mut(from.index()) else { return };
-        *heartbeat = Heartbeat { age: 0, standings };
+        *heartbeat = Heartbeat { age: 0, arrived: Some(context.monotonic_clock()), standings };
         if has_proposal {
             self.review_memberships(context);
         }
@@ -87,9 +90,10 @@ impl Sharded {
         let is_sealing = |shard: &Shard| {
             state.map.moves.iter().any(|moved| moved.sealing && moved.from.contains(&shard.id))
         };
+        let now = context.monotonic_clock();
         let mut changed: Option<ShardMap> = None;
         for shard in state.map.shards.iter().filter(|shard| !is_sealing(shard)) {
-            let replica = |node: &NodeId| self.replica(*node, shard.id, &state, supervision);
+            let replica = |node: &NodeId| self.replica(*node, shard.id, &state, supervision, now);
             let replicas: Vec<Replica> = shard.members.iter().map(replica).collect();
             // The map's version grows across handovers too, so a key never sees the same epoch twice.
             let epoch = state.map.version;
@@ -112,12 +116,16 @@ impl Sharded {
         shard: ShardId,
         state: &ControllerState,
         supervision: Supervision,
+        now: Time,
     ) -> Replica {
         let heartbeat = &self.observed.heartbeats[node.index()];
         // The last heartbeat may have arrived just before an interval ended, and the next one is due an interval later.
         let allowed = 1 + supervision.timeout.0.div_ceil(supervision.heartbeat.0);
+        // The time alone isn't enough, because this node may have been paused.
+        let is_overdue =
+            heartbeat.arrived.is_some_and(|at| now.since(at) > supervision.heartbeat + supervision.timeout);
         let liveness = match heartbeat.age {
-            age if age > allowed => Liveness::Suspected,
+            age if age > allowed || age == allowed && is_overdue => Liveness::Suspected,
             age if age > allowed.div_ceil(2) => Liveness::Late,
             _ => Liveness::Alive,
         };

@@ -327,8 +327,10 @@ impl protocol::Message for Message {
             }
             Self::Map(map) => own(MessageKind::Map, map_bytes(map), None),
             Self::WantMap => own(MessageKind::WantMap, SMALL, None),
-            Self::Report(report) => own(MessageKind::Report, SMALL + 8 * report.served.len() as u32, None),
-            Self::Alive { up, .. } => own(MessageKind::Alive, SMALL + 2 * up.len() as u32, None),
+            Self::Report(report) => {
+                own(MessageKind::Report, SMALL + 8 * report.served.len() as u32, None).urgent()
+            }
+            Self::Alive { up, .. } => own(MessageKind::Alive, SMALL + 2 * up.len() as u32, None).urgent(),
             Self::Pull { .. } => own(MessageKind::Pull, SMALL, None),
             Self::Parcels { parcels, .. } => own(MessageKind::Parcels, parcels_bytes(parcels), None),
             Self::Seal { .. } => own(MessageKind::Seal, SMALL, None),
@@ -344,7 +346,7 @@ impl protocol::Message for Message {
             Self::Finished { .. } => own(MessageKind::Finished, SMALL, None),
             Self::Own(wire) => wire.label,
             Self::Routine(message) => message.label(),
-            Self::Control(control) => own(control.kind(), control.bytes(), None),
+            Self::Control(control) => own(control.kind(), control.bytes(), None).urgent(),
             Self::Batch(messages) => {
                 let labels = messages.iter().map(Self::label);
                 own(MessageKind::Batch, SMALL + labels.map(|label| label.bytes).sum::<u32>(), None)

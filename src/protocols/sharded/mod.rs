@@ -57,6 +57,7 @@ use netsplit_sim::setup::Setup;
 use netsplit_sim::sharding::{ShardId, Traffic};
 
 use crate::partitioning::Layout;
+use crate::parts::flow::{Backoff, is_congested};
 use crate::portable::Portable;
 use crate::prelude::*;
 pub use about::{Note, Refusal, Routing, Timer, with_layer};
@@ -110,6 +111,7 @@ pub struct Sharded {
     step: Option<TimerId>,
     /// Whether the retry timer is set.
     retries: bool,
+    backoff: Backoff,
     /// Messages sent for the moves since the last retry, so that none is sent twice.
     sent: OrderedSet<Sent>,
     /// Whether the requested keys have arrived.
@@ -197,6 +199,16 @@ impl Sharded {
         self.outbox.or_default(to).push(message);
     }
 
+    /// Sends a large message of a move, or a map, unless its link is congested. The message will be requested or sent again.
+    fn send_if_clear(&mut self, to: NodeId, message: Message, context: &mut Context<'_, Self>) {
+        if !is_congested(to, RETRY, context) {
+            if let Message::Parcels { parcels, .. } | Message::Fetched { parcels, .. } = &message {
+                self.sent(parcels);
+            }
+            self.send(to, message, context);
+        }
+    }
+
     /// Sends a message that is never batched.
     fn send_control(&self, to: NodeId, control: Control, context: &mut Context<'_, Self>) {
         context.send(to, self.marked(Message::Control(control)));
@@ -237,7 +249,7 @@ impl Sharded {
         handler: impl FnOnce(&mut dyn Member, &mut Environment<'_>) -> MemberEffects,
     ) {
         let Some(member) = self.disk.members.get_mut(&id) else { return };
-        let asked = handler(&mut **member, context.environment());
+        let asked = handler(&mut **member, &mut context.environment().among(self.disk.records.members(id)));
         self.carry_out(id, asked, context);
     }
 
@@ -319,7 +331,7 @@ impl Sharded {
             Message::Map(map) => self.adopt(map, context),
             Message::WantMap => {
                 let map = Rc::clone(&self.disk.records.map);
-                self.send(from, Message::Map(map), context);
+                self.send_if_clear(from, Message::Map(map), context);
             }
             Message::Report(report) => self.on_report(from, &report, context),
             Message::Alive { version, up } => self.on_alive(from, version, up, context),
@@ -334,7 +346,7 @@ impl Sharded {
                 }
                 let holds = self.seal(old, to, context);
                 let needed = self.needed(old);
-                self.send(from, Message::Sealed { to, from: old, needed, holds }, context);
+                self.send_if_clear(from, Message::Sealed { to, from: old, needed, holds }, context);
             }
             Message::Sealed { to, from: old, needed, holds } => {
                 self.sealed(from, to, old, Sealing { needed, holds }, context);
@@ -412,6 +424,7 @@ impl Protocol for Sharded {
             collecting: OrderedMap::new(),
             step: None,
             retries: false,
+            backoff: Backoff::default(),
             sent: OrderedSet::new(),
             came: false,
             up: (0..nodes).map(NodeId).collect(),
@@ -488,7 +501,8 @@ impl Protocol for Sharded {
             Timer::Member { shard, id, .. } => {
                 if self.serves(shard)
                     && let Some(member) = self.disk.members.get_mut(&shard)
-                    && let Some(asked) = member.timer(id, context.environment())
+                    && let Some(asked) =
+                        member.timer(id, &mut context.environment().among(self.disk.records.members(shard)))
                 {
                     self.carry_out(shard, asked, context);
                 }
@@ -506,8 +520,10 @@ impl Protocol for Sharded {
             }
             Timer::Retry => {
                 self.retries = false;
-                self.sent.clear();
-                self.take_step(context);
+                if self.backoff.is_due() {
+                    self.sent.clear();
+                }
+                self.continue_moves(context);
             }
             Timer::Linger => {
                 for (to, mut messages) in std::mem::take(&mut self.outbox) {

@@ -68,12 +68,19 @@ pub(super) fn next_membership(
             next.members.truncate(1);
             next.members
                 .extend(group.all().filter(|node| wanted.contains(*node) && *node != current.leader()));
-            has_proposal = true;
+            // Otherwise a backup that reaches only its primary would get a new epoch at every heartbeat.
+            has_proposal =
+                !wanted.iter().any(|node| group.has_failed(node) && !replicas[node.index()].is_removed);
         } else if supervision.rule == Rule::AnyBackup {
             next.members = group.members_under(current.leader());
         }
         let primary = next.leader();
-        next.members.retain(|node| *node == primary || !replicas[node.index()].is_removed);
+        // If the primary may have failed too, any member that returns has to be able to replace it.
+        let drops_failed =
+            matches!(supervision.rule, Rule::InSync { .. }) && group.reliable(primary).is_some();
+        let is_out =
+            |node: NodeId| replicas[node.index()].is_removed || drops_failed && group.has_failed(node);
+        next.members.retain(|node| *node == primary || !is_out(*node));
     }
     (has_proposal || next != *current).then_some(Membership { epoch, ..next })
 }

@@ -9,6 +9,7 @@ use super::disk::{Arrival, State};
 use super::member::Parcel;
 use super::message::Message;
 use super::{RETRY, Sent, Sharded, Timer};
+use crate::parts::flow::Backoff;
 use crate::portable::Part;
 use crate::prelude::*;
 
@@ -33,8 +34,13 @@ impl Sharded {
         self.step = Some(context.set_timer(after.max(Span(1)), Timer::Step));
     }
 
-    /// Takes the next step of every move here.
+    /// Takes the next step of every move here, after one has made progress.
     pub(super) fn take_step(&mut self, context: &mut Context<'_, Self>) {
+        self.backoff = Backoff::default();
+        self.continue_moves(context);
+    }
+
+    pub(super) fn continue_moves(&mut self, context: &mut Context<'_, Self>) {
         let pulls = self.pull_next(context);
         let collects = self.collect(context);
         let spreads = self.spread(context);
@@ -114,8 +120,7 @@ impl Sharded {
         let parcels: Vec<(Part, Parcel)> = held.by_ref().take(self.chunk()).collect();
         let last = held.next().is_none();
         drop(held);
-        self.sent(&parcels);
-        self.send(by, Message::Parcels { to, from, after, parcels, last }, context);
+        self.send_if_clear(by, Message::Parcels { to, from, after, parcels, last }, context);
     }
 
     /// Handles a batch of keys for a new shard.

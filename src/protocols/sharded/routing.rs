@@ -34,7 +34,7 @@ impl Sharded {
     fn dispatch_one(&mut self, job: Job, from_client: bool, context: &mut Context<'_, Self>) {
         let map = Rc::clone(&self.disk.records.map);
         let Some(shard) = job.key().and_then(|key| map.owner(key)) else {
-            self.give_up(job, Refusal::NoSuchKey.reason(), context);
+            self.give_up(job, &Answer::Refused(Refusal::NoSuchKey.reason()), context);
             return;
         };
         if shard.members.contains(&self.me) {
@@ -209,7 +209,9 @@ impl Sharded {
 
     fn hold(&mut self, job: Job, from_client: bool, context: &mut Context<'_, Self>) {
         if self.held.len() >= HELD {
-            self.give_up(job, Reason::ShardQueueFull, context);
+            // A job from elsewhere may already have run in a shard that was sealed since.
+            let answer = if from_client { Answer::RefusedAttempt } else { Answer::Unknown };
+            self.give_up(job, &answer(Reason::ShardQueueFull), context);
             return;
         }
         context.note(Note::Held);
@@ -238,25 +240,18 @@ impl Sharded {
             if harmless || self.remembers {
                 self.hold(job, false, context);
             } else {
-                let requests = match job {
-                    Job::One { request, .. } => vec![request],
-                    Job::Parts(parts, _) => parts,
-                };
-                for request in requests {
-                    let unknown = Answer::Unknown(Refusal::ShardReplaced.reason());
-                    self.answer(request, unknown, None, &[], context);
-                }
+                self.give_up(job, &Answer::Unknown(Refusal::ShardReplaced.reason()), context);
             }
         }
     }
 
-    fn give_up(&mut self, job: Job, why: Reason, context: &mut Context<'_, Self>) {
+    fn give_up(&mut self, job: Job, answer: &Answer, context: &mut Context<'_, Self>) {
         let requests = match job {
             Job::One { request, .. } => vec![request],
             Job::Parts(parts, _) => parts,
         };
         for request in requests {
-            self.answer(request, Answer::Refused(why), None, &[], context);
+            self.answer(request, answer.clone(), None, &[], context);
         }
     }
 

@@ -2,6 +2,7 @@
 
 use netsplit_sim::history::QueryId;
 
+use crate::parts::flow::Backoff;
 use crate::prelude::*;
 
 pub(super) const NAME: Name = Name {
@@ -20,9 +21,9 @@ kinds! {
         /// Not every participant has voted in time.
         Votes(QueryId),
         /// The decision hasn’t arrived yet.
-        Verdict(QueryId),
+        Verdict(QueryId, Backoff),
         /// Not every participant has acknowledged the commit.
-        Acknowledgement(QueryId),
+        Acknowledgement(QueryId, Backoff),
     }
 }
 

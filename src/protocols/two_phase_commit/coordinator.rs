@@ -9,6 +9,7 @@ use netsplit_sim::time::Time;
 use super::disk::Decided;
 use super::message::{Message, Vote};
 use super::{Flaw, Note, Outcome, Timer, TwoPhaseCommit};
+use crate::parts::flow::Backoff;
 use crate::parts::request_memory::Remembered;
 use crate::prelude::*;
 
@@ -80,7 +81,7 @@ impl TwoPhaseCommit {
         if self.settings.flaw != Flaw::DecidesBeforeSync {
             context.sync();
         }
-        self.send_commit(transaction, context);
+        self.send_commit(transaction, None, context);
     }
 
     pub(super) fn abort(&mut self, transaction: QueryId, why: Reason, context: &mut Context<'_, Self>) {
@@ -96,12 +97,21 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Sends the commit to every participant that hasn't acknowledged it, and sets a timer to repeat that.
-    pub(super) fn send_commit(&mut self, transaction: QueryId, context: &mut Context<'_, Self>) {
+    /// Sends the commit to every participant that hasn't acknowledged it, and sets a timer to repeat that. `backoff` is `None` the
+    /// first time.
+    pub(super) fn send_commit(
+        &mut self,
+        transaction: QueryId,
+        backoff: Option<Backoff>,
+        context: &mut Context<'_, Self>,
+    ) {
         let Some(decided) = self.disk.decided.get(&transaction) else { return };
-        context.set_timer(self.settings.again, Timer::Acknowledgement(transaction));
+        let mut next = backoff.unwrap_or_default();
+        context.set_timer(next.next_wait(self.settings.again), Timer::Acknowledgement(transaction, next));
         for &participant in decided.unacknowledged.clone().iter() {
-            self.send(participant, Message::Verdict { transaction, commits: true }, context);
+            if backoff.is_none() || !self.is_queued(participant, transaction, context) {
+                self.send(participant, Message::Verdict { transaction, commits: true }, context);
+            }
         }
     }
 

@@ -48,6 +48,7 @@ use netsplit_sim::history::QueryId;
 use netsplit_sim::protocol::Ask;
 use netsplit_sim::time::Time;
 
+use crate::parts::flow::{Backoff, Replies};
 use crate::prelude::*;
 use captions::Outcome;
 use coordinator::Voting;
@@ -71,6 +72,7 @@ pub struct TwoPhaseCommit {
     voting: OrderedMap<QueryId, Voting>,
     /// The requests that wait for a locked key, each with its arrival time.
     waiting: Vec<(Time, Request)>,
+    replies: Replies,
     /// This is only for display. A crash loses it.
     last_outcome: Option<Outcome>,
 }
@@ -96,6 +98,11 @@ impl TwoPhaseCommit {
         if to == self.me { self.handle(to, message, context) } else { context.send(to, message) }
     }
 
+    /// Whether the last message about a transaction is probably still queued, so that repeating it would only add to the queue.
+    fn is_queued(&self, to: NodeId, transaction: QueryId, context: &Context<'_, Self>) -> bool {
+        self.replies.is_queued(to, transaction.0.into(), self.settings.again, context)
+    }
+
     fn handle(&mut self, from: NodeId, message: Message, context: &mut Context<'_, Self>) {
         match message {
             Message::Forward(request) => self.execute(request, context),
@@ -116,7 +123,7 @@ impl TwoPhaseCommit {
                 context.note(Note::WaitsForLock);
                 self.waiting.push((context.clock(), request));
             } else {
-                context.reply(request, Answer::Refused(Reason::ShardQueueFull));
+                context.reply(request, Answer::RefusedAttempt(Reason::ShardQueueFull));
             }
             return;
         }
@@ -164,6 +171,7 @@ impl Protocol for TwoPhaseCommit {
             disk,
             voting: OrderedMap::new(),
             waiting: Vec::new(),
+            replies: Replies::default(),
             last_outcome: None,
         }
     }
@@ -179,8 +187,8 @@ impl Protocol for TwoPhaseCommit {
         if decided.len() + prepared.len() > 0 {
             context.note(Note::Recovered);
         }
-        decided.into_iter().for_each(|transaction| self.send_commit(transaction, context));
-        prepared.into_iter().for_each(|transaction| self.inquire(transaction, context));
+        decided.into_iter().for_each(|transaction| self.send_commit(transaction, None, context));
+        prepared.into_iter().for_each(|transaction| self.inquire(transaction, Backoff::default(), context));
     }
 
     fn on_request(&mut self, request: Request, context: &mut Context<'_, Self>) {
@@ -192,14 +200,22 @@ impl Protocol for TwoPhaseCommit {
     }
 
     fn on_message(&mut self, from: NodeId, message: Message, context: &mut Context<'_, Self>) {
+        if let Message::Vote { transaction, .. }
+        | Message::Verdict { transaction, .. }
+        | Message::Acknowledge(transaction) = message
+        {
+            self.replies.record(from, transaction.0.into(), context);
+        }
         self.handle(from, message, context);
     }
 
     fn on_timer(&mut self, timer: Timer, context: &mut Context<'_, Self>) {
         match timer {
             Timer::Votes(transaction) => self.abort(transaction, Reason::VotesMissing, context),
-            Timer::Verdict(transaction) => self.inquire(transaction, context),
-            Timer::Acknowledgement(transaction) => self.send_commit(transaction, context),
+            Timer::Verdict(transaction, backoff) => self.inquire(transaction, backoff, context),
+            Timer::Acknowledgement(transaction, backoff) => {
+                self.send_commit(transaction, Some(backoff), context);
+            }
         }
     }
 

@@ -7,6 +7,7 @@ use netsplit_sim::protocol::Ask;
 use super::disk::Prepared;
 use super::message::Message;
 use super::{Asked, Flaw, Note, Outcome, Refusal, Timer, TwoPhaseCommit};
+use crate::parts::flow::Backoff;
 use crate::parts::request_memory::Remembered;
 use crate::prelude::*;
 
@@ -45,7 +46,7 @@ impl TwoPhaseCommit {
         if self.settings.flaw != Flaw::VotesBeforeSync {
             context.sync();
         }
-        context.set_timer(self.settings.again, Timer::Verdict(transaction));
+        context.set_timer(self.settings.again, Timer::Verdict(transaction, Backoff::default()));
         answers
     }
 
@@ -126,7 +127,12 @@ impl TwoPhaseCommit {
     }
 
     /// Asks for a decision that is overdue, and sets a timer to ask again.
-    pub(super) fn inquire(&mut self, transaction: QueryId, context: &mut Context<'_, Self>) {
+    pub(super) fn inquire(
+        &mut self,
+        transaction: QueryId,
+        mut backoff: Backoff,
+        context: &mut Context<'_, Self>,
+    ) {
         let Some(prepared) = self.disk.prepared.get(&transaction).cloned() else { return };
         let coordinator = prepared.coordinator;
         if self.settings.flaw == Flaw::DecidesAlone {
@@ -135,9 +141,11 @@ impl TwoPhaseCommit {
         if coordinator != self.me {
             context.note(Note::InDoubt);
         }
-        context.set_timer(self.settings.again, Timer::Verdict(transaction));
+        context.set_timer(backoff.next_wait(self.settings.again), Timer::Verdict(transaction, backoff));
         for node in self.nodes_to_ask(&prepared) {
-            self.send(node, Message::Inquire { ask: prepared.ask.clone(), coordinator }, context);
+            if !self.is_queued(node, transaction, context) {
+                self.send(node, Message::Inquire { ask: prepared.ask.clone(), coordinator }, context);
+            }
         }
     }
 

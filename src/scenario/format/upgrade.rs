@@ -10,7 +10,7 @@ use netsplit_sim::setup::Pace;
 use crate::build::sharding;
 use crate::format::fields::whole;
 use crate::format::tree::{Tree, Value, field};
-use crate::model::{ParameterValue, Scenario, StepAction};
+use crate::model::{ParameterValue, Scenario, StepAction, limits};
 
 /// The revision that Netsplit writes. A scenario file without one has it too.
 pub const REVISION: u8 = 18;
@@ -27,6 +27,11 @@ pub(super) fn upgrade(scenario: &mut Scenario, from: u8) {
     }
     if from < 17 {
         give_a_member_a_replica(scenario);
+    }
+    if from < 18 {
+        keep_one_flush_per_write(scenario);
+        // Such a seat was accepted, although no key has its number.
+        scenario.seat.take_if(|seat| seat.0 >= limits::KEYS);
     }
 }
 
@@ -107,6 +112,13 @@ fn give_a_member_a_replica(scenario: &mut Scenario) {
     }
 }
 
+/// Each write had its own flush. Now concurrent writes share one.
+fn keep_one_flush_per_write(scenario: &mut Scenario) {
+    if scenario.has_flush_time() {
+        scenario.nodes.iter_mut().for_each(|node| node.group_commit = false);
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -176,6 +188,25 @@ mod tests {
             )
         };
         assert_upgrade(16, &file(0), &file(1));
+    }
+
+    #[test]
+    fn each_write_keeps_its_own_flush_if_flushes_take_time() {
+        let slow_disk = "script = [{ at = '1s', action = 'slow-disk', node = 'b', delay_ms = 5 }]";
+        for (disk, script) in [(", fsync_ms = 2", ""), ("", slow_disk)] {
+            let file = |more: &str| {
+                format!(
+                    "protocol = {{ name = 'raft' }}\nnodes = [{{ name = 'a'{disk}{more} }}, {{ name = 'b'{more} }}]\n{script}"
+                )
+            };
+            assert_upgrade(17, &file(""), &file(", group_commit = false"));
+        }
+        assert_eq!(parse(&format!("revision = 17\n{CLUSTER}")), parse(CLUSTER));
+    }
+
+    #[test]
+    fn a_seat_that_no_key_can_have_is_dropped() {
+        assert_upgrade(17, &format!("seat = 5000\n{CLUSTER}"), CLUSTER);
     }
 
     #[test]

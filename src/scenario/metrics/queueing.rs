@@ -3,8 +3,9 @@
 //! The input is the record of the nodes' work ([`netsplit_sim::observe::activity`]). A node starts messages in arrival order, as
 //! many at a time as it has workers. A message first *waits*, and is then *served*; the sum is its response time. With
 //! random arrivals, exponential service times and one worker (the M/M/1 queue), the response time is 1 / (1 - load) times
-//! the service time. Network delay is not included. Waiting for the disk counts as work of the node but not of any
-//! message, except that a worker keeps its message while the disk is busy for another worker.
+//! the service time. Network delay is not included. With group commit, neither is the disk. Without it, waiting for the
+//! disk counts as work of the node but not of any message, except that a worker keeps its message while the disk is busy for
+//! another worker.
 //!
 //! Cumulative sums are stored at every step, so any window of a run takes two look-ups.
 
@@ -240,7 +241,7 @@ impl NodeWork {
                 };
                 self.served.push((at, sums));
             }
-            ActivityKind::Flushing => self.is_flushing = true,
+            ActivityKind::Flushing { occupies_worker } => self.is_flushing = occupies_worker,
             ActivityKind::Flushed => self.is_flushing = false,
             ActivityKind::Stopped | ActivityKind::Crashed => {
                 self.began.clear();
@@ -330,7 +331,7 @@ mod tests {
             (20, SERVED),
             (20, ActivityKind::Began),
             (30, SERVED),
-            (30, ActivityKind::Flushing),
+            (30, ActivityKind::Flushing { occupies_worker: true }),
             (35, ActivityKind::Flushed),
         ])
     }

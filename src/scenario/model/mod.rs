@@ -233,6 +233,12 @@ impl Scenario {
         (!self.nodes.get(node.index())?.takes_time()).then_some(node)
     }
 
+    /// Whether a flush ever takes time, on any node.
+    pub fn has_flush_time(&self) -> bool {
+        self.nodes.iter().any(|node| node.fsync > Span::ZERO)
+            || self.script.iter().any(|step| matches!(step.action, StepAction::Do(Action::SlowDisk(..))))
+    }
+
     /// How long to play if the user doesn't say. It leaves the last step at least half of [`DEFAULT_LENGTH`] to take effect.
     pub fn default_end(&self) -> Time {
         let last = self.script.last().map(|step| step.at).filter(|at| at.0 > DEFAULT_LENGTH.0 / 2);

@@ -7,7 +7,7 @@ use super::messages::{Flight, Stage};
 use crate::action::Action;
 use crate::collections::sorting::InOrder;
 use crate::ids::{Endpoint, EventId, MessageId, NodeId, SiteId};
-use crate::node::{Clock, Work};
+use crate::node::{Clock, Node, Work};
 use crate::observe::activity::ActivityKind;
 use crate::observe::lost_writes::LossKind;
 use crate::protocol::Configuration;
@@ -115,8 +115,10 @@ impl Cluster {
                     self.apply(&each, cause);
                 }
             }
-            Action::SetLink(a, b, quality) => self.state.network.set_quality(*a, *b, *quality),
-            Action::SetNetwork(quality) => self.state.network.set_all_qualities(*quality),
+            Action::SetLink(a, b, quality) => {
+                self.change_links(&|network| network.set_quality(*a, *b, *quality));
+            }
+            Action::SetNetwork(quality) => self.change_links(&|network| network.set_all_qualities(*quality)),
             Action::Operate(client, call) => {
                 let call = call.with_value(self.next_value(call.key()));
                 self.invoke(cause, *client, call, false);
@@ -234,7 +236,7 @@ impl Cluster {
 
     /// The commands that wait for a paused node.
     pub fn waiting_commands(&self) -> impl Iterator<Item = EventId> {
-        let waiting = self.state.nodes.iter().filter(|node| node.paused).flat_map(|node| &node.line);
+        let waiting = self.state.nodes.iter().filter(|node| node.paused).flat_map(Node::pending);
         waiting.filter_map(|work| if let Work::Command { cause, .. } = work { Some(*cause) } else { None })
     }
 

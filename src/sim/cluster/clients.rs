@@ -166,13 +166,13 @@ impl Cluster {
         });
         let bytes = CLIENT_MESSAGE_BYTES + FURTHER_REQUEST_BYTES * further as u32;
         let op = requests.first().map(|(request, _)| request.op).filter(|_| further == 0);
-        let label = Label { kind: REQUEST, bytes, op, version: None };
+        let label = Label { op, ..Label::plain(REQUEST, bytes) };
         self.send(cause, id.into(), node.into(), label, Payload::Batch(requests));
     }
 
     pub(super) fn request(&mut self, cause: EventId, client: ClientId, op: OpId, node: NodeId) {
         let call = self.history.operations[op.index()].call;
-        let label = Label { kind: REQUEST, bytes: CLIENT_MESSAGE_BYTES, op: Some(op), version: None };
+        let label = Label::plain(REQUEST, CLIENT_MESSAGE_BYTES).of(op);
         let request = self.state.clients[client.index()].setup.request(op, client, call);
         // A new request is the last, and an overloaded client has thousands before it.
         let waiting = self.state.clients[client.index()].waiting.iter().rfind(|waiting| waiting.op == op);
@@ -302,11 +302,7 @@ impl Cluster {
         let version = answer.version();
         let mut waiting = self.state.clients[client.index()].waiting.iter();
         let waiting = waiting.find(|waiting| waiting.op == op);
-        if let Answer::RefusedAttempt(why) = answer
-            && waiting.is_some_and(|waiting| waiting.attempt > 0)
-        {
-            answer = Answer::Unknown(why);
-        }
+        let answer = self.of_all_copies(op, answer, waiting.is_some_and(|waiting| waiting.attempt > 0));
         let asked = waiting.map(|waiting| waiting.node);
         let waits = asked.is_some();
         // A late or duplicate response must not add anything to the history.
@@ -405,7 +401,7 @@ impl Cluster {
             done: 0,
             shards: 0,
         });
-        let label = Label { kind: REQUEST, bytes: CLIENT_MESSAGE_BYTES, op: None, version: None };
+        let label = Label::plain(REQUEST, CLIENT_MESSAGE_BYTES);
         let ask = Ask { query, client: id, many, parts: Rc::from(parts) };
         let session = self.state.clients[id.index()].session.clone();
         self.send(invoked_event, id.into(), node.into(), label, Payload::Ask(ask, session));
@@ -449,6 +445,7 @@ impl Cluster {
         let (mut answers, mut done) = (answers.into_iter().peekable(), 0);
         for op in first.0..first.0 + parts {
             let answer = answers.next_if(|(answered, _)| answered.0 == op).map(|(_, answer)| answer);
+            let answer = answer.map(|answer| self.of_all_copies(OpId(op), answer, false));
             let version = answer.as_ref().and_then(Answer::version);
             let outcome = answer.and_then(|answer| self.outcome(answer)).unwrap_or(rest);
             outcome.hash(&mut self.state.digest);
@@ -468,6 +465,16 @@ impl Cluster {
         self.learn_from_query(returned_event, query);
         if own && self.state.clients[id.index()].pace.waits() {
             self.schedule_tick(id);
+        }
+    }
+
+    /// A node refuses only the copy of a request that it got. If there may be another copy, that one can still take effect.
+    fn of_all_copies(&self, op: OpId, answer: Answer, is_retried: bool) -> Answer {
+        let may_be_duplicated =
+            || self.state.duplicated_at >= Some(self.history.operations[op.index()].invoked);
+        match answer {
+            Answer::RefusedAttempt(why) if is_retried || may_be_duplicated() => Answer::Unknown(why),
+            answer => answer,
         }
     }
 

@@ -17,8 +17,8 @@ use crate::time::Span;
 use crate::trace::{EventKind, RESPONSE};
 
 impl Cluster {
-    /// Sets the handler's timers and records its notes immediately. If it requested a sync, the other effects
-    /// wait for the disk.
+    /// Sets the handler's timers and records its notes immediately. The other effects wait for the disk if it
+    /// requested a sync, or may have seen what an earlier handler hasn't flushed yet.
     pub(super) fn drain(&mut self, id: NodeId, cause: EventId) {
         self.set_timers(id, cause);
         if !self.effects.fates.names.is_empty() {
@@ -27,12 +27,15 @@ impl Cluster {
         if !(self.effects.notes.is_empty() && self.effects.reasons.is_empty()) {
             self.take_notes(id, cause);
         }
-        if take(&mut self.effects.synced) {
-            let node = &mut self.state.nodes[id.index()];
-            if node.fsync() > Span::ZERO {
-                node.held = Some((cause, Box::new(take(&mut self.effects))));
-                return self.flush(id);
+        let (is_synced, node) = (take(&mut self.effects.synced), &mut self.state.nodes[id.index()]);
+        if is_synced && node.fsync() > Span::ZERO || self.is_grouping && !node.held.is_empty() {
+            node.held.push((cause, take(&mut self.effects)));
+            if !self.is_grouping {
+                self.flush(id);
             }
+            return;
+        }
+        if is_synced {
             self.state.replicas.synced(id);
         }
         self.emit(id, cause);
@@ -88,10 +91,14 @@ impl Cluster {
         let now = self.state.now;
         let node = &mut self.state.nodes[id.index()];
         let takes = node.fsync();
-        node.works(takes);
+        node.is_flushing = true;
+        let occupies_worker = node.waits_for_disk();
+        if occupies_worker {
+            node.works(takes);
+        }
         let due = Due::Flushed { node: id, incarnation: node.incarnation };
         self.state.queue.push(now + takes, due);
-        self.note(id, ActivityKind::Flushing);
+        self.note(id, ActivityKind::Flushing { occupies_worker });
     }
 
     pub(super) fn flushed(&mut self, id: NodeId, incarnation: u32) {
@@ -99,16 +106,30 @@ impl Cluster {
         if node.incarnation != incarnation {
             return;
         }
-        let held = node.held.take();
+        node.is_flushing = false;
+        let held = take(&mut node.held);
         self.state.replicas.synced(id);
         self.touch(id);
         self.note(id, ActivityKind::Flushed);
-        if let Some((cause, effects)) = held {
-            self.effects = *effects;
+        for (cause, effects) in held {
+            self.effects = effects;
             self.emit(id, cause);
         }
+        self.commit_group(id);
         self.finish(id);
         self.serve(id);
+    }
+
+    /// Handles the work that became ready during a flush, and starts one flush for all of it.
+    fn commit_group(&mut self, id: NodeId) {
+        self.is_grouping = true;
+        while let Some(work) = self.state.nodes[id.index()].ready.pop_front() {
+            self.handle(id, work);
+        }
+        self.is_grouping = false;
+        if !self.state.nodes[id.index()].held.is_empty() {
+            self.flush(id);
+        }
     }
 
     /// Sends out the effects of a handler.
@@ -182,8 +203,7 @@ impl Cluster {
                 self.ledger.confirm(request.op, cause);
             }
             let version = answer.version().map(|version| (request.call.key(), version));
-            let mut label =
-                Label { kind: RESPONSE, bytes: CLIENT_MESSAGE_BYTES, op: Some(request.op), version };
+            let mut label = Label { version, ..Label::plain(RESPONSE, CLIENT_MESSAGE_BYTES).of(request.op) };
             let payload = if let Answer::Moved(to) = answer
                 && self.state.clients[request.client.index()].setup.caches_map
                 && let Some(map) = self.state.replicas.shard_map(id)
@@ -204,7 +224,7 @@ impl Cluster {
                 told.answers.iter_mut().for_each(|(op, answer)| self.forge(answer, *op, value));
             }
             let bytes = CLIENT_MESSAGE_BYTES + 24 * told.answers.len() as u32;
-            let label = Label { kind: RESPONSE, bytes, op: None, version: None };
+            let label = Label::plain(RESPONSE, bytes);
             self.send(cause, id.into(), told.client.into(), label, Payload::Told(told, session));
         }
     }

@@ -105,7 +105,7 @@ impl State {
                 slow: node.slow,
                 disk_delay: node.disk_delay.unwrap_or_default(),
                 lie: node.lie,
-                queue: node.line.len(),
+                queue: node.ready.len() + node.line.len(),
                 utilisation: if self.now == Time::ZERO {
                     0.0
                 } else {

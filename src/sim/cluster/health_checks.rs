@@ -14,7 +14,7 @@ use crate::sharding::ShardMap;
 use crate::time::Time;
 use crate::trace::{REQUEST, RESPONSE};
 
-const HEALTH_CHECK: Label = Label { kind: REQUEST, bytes: 16, op: None, version: None };
+const HEALTH_CHECK: Label = Label::plain(REQUEST, 16);
 const HEALTH_RESPONSE: Label = Label { kind: RESPONSE, ..HEALTH_CHECK };
 
 #[derive(Clone, Copy, Hash)]

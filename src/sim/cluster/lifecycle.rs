@@ -38,8 +38,9 @@ impl Cluster {
         node.runs = false;
         node.paused = false;
         node.interrupt();
-        let line = std::mem::take(&mut node.line);
-        if let Some((handled, effects)) = node.held.take() {
+        node.is_flushing = false;
+        let line: Vec<Work> = node.ready.drain(..).chain(node.line.drain(..)).collect();
+        for (handled, effects) in std::mem::take(&mut node.held) {
             for (_, letter, _) in effects.sends {
                 self.state.replicas.discard(letter);
             }
@@ -88,7 +89,7 @@ impl Cluster {
         }
         node.paused = false;
         // Interrupted work starts again from the beginning.
-        if node.held.is_some() {
+        if node.is_flushing {
             self.flush(id);
         }
         self.record_status(id);

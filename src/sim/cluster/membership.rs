@@ -14,7 +14,7 @@ use crate::action::Reshape;
 use crate::collections::node_set::Nodes;
 use crate::frame::{ReplicaView, Status, Stores};
 use crate::ids::{Endpoint, EndpointKind, EventId, Key, NodeId};
-use crate::node::Work;
+use crate::node::{Node, Work};
 use crate::protocol::{Joining, MemberChange, NextStep, Roster};
 use crate::queue::Due;
 use crate::setup::{Home, Setup};
@@ -203,14 +203,14 @@ impl Cluster {
 
     fn next_step(&self, change: MemberChange) -> NextStep {
         let State { nodes, clients, network, replicas, .. } = &self.state;
-        let is_settled = |id: &NodeId| network.is_listed(*id) && nodes[id.index()].held.is_none();
+        let is_settled = |id: &NodeId| network.is_listed(*id) && !nodes[id.index()].is_flushing;
         let settled = (0..nodes.len() as u16).map(NodeId).filter(is_settled).collect();
         let has_been_asked =
-            |id: NodeId| nodes[id.index()].line.iter().any(|work| matches!(work, Work::Reshape { .. }));
+            |id: NodeId| nodes[id.index()].pending().any(|work| matches!(work, Work::Reshape { .. }));
         let has_clients =
             || clients.iter().flat_map(|client| &client.waiting).any(|one| one.node == change.node);
         let is_its_join = |work: &Work| matches!(work, Work::Reshape { change: queued, .. } if **queued == Reshape::Join(change.node));
-        let may_still_be_added = || nodes.iter().flat_map(|node| &node.line).any(is_its_join);
+        let may_still_be_added = || nodes.iter().flat_map(Node::pending).any(is_its_join);
         match replicas.next_step(&|node| self.state.works(node), change, settled) {
             NextStep::Ask(node) if has_been_asked(node) => NextStep::Wait,
             NextStep::Finish if !change.is_join && (has_clients() || may_still_be_added()) => NextStep::Wait,

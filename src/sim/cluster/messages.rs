@@ -3,11 +3,12 @@
 use std::hash::Hash;
 use std::rc::Rc;
 
-use super::Cluster;
 use super::health_checks::{Check, CheckMessage};
+use super::{Cluster, State};
+use crate::collections::sorting::InOrder;
 use crate::faults::edit::{CombinedEdit, Messages};
 use crate::ids::{Endpoint, EndpointKind, EventId, MessageId, NodeId, OpId};
-use crate::network::Passage;
+use crate::network::{Network, Passage};
 use crate::node::Work;
 use crate::observe::activity::{ActivityKind, Service};
 use crate::protocol::{Answer, Ask, Label, Request, SessionToken, Token, Told};
@@ -34,6 +35,8 @@ pub(super) struct Flight {
     pub(super) label: Label,
     pub(super) sent_event: EventId,
     pub(super) sent: Time,
+    /// When its last byte is on the link.
+    pub(super) leaves: Time,
     pub(super) arrives: Time,
     /// The time at which the user put it on hold, if it is being held.
     pub(super) held: Option<Time>,
@@ -106,18 +109,20 @@ impl Cluster {
         // numbers.
         let mut passage = if from == to {
             // A node queues work for itself without the network.
-            Passage::Arrives { at: now + Span(1), again: None }
+            Passage::Arrives { leaves: now, at: now + Span(1), again: None }
         } else {
-            self.state.network.send(from, to, label.bytes, now)
+            self.state.network.send(from, to, label, now)
         };
         let mut combined = CombinedEdit::default();
         if !self.state.edits.messages.is_empty() {
             combined = self.state.edits.for_message(Messages { from, to, label: label.kind });
             passage = match passage {
                 Passage::Arrives { .. } if combined.is_dropped => Passage::Lost(DropCause::Hand),
-                Passage::Arrives { at, again } => {
-                    Passage::Arrives { at: at + combined.delay, again: again.map(|at| at + combined.delay) }
-                }
+                Passage::Arrives { leaves, at, again } => Passage::Arrives {
+                    leaves,
+                    at: at + combined.delay,
+                    again: again.map(|at| at + combined.delay),
+                },
                 lost => lost,
             };
         }
@@ -127,8 +132,9 @@ impl Cluster {
                 self.state.totals.dropped += 1;
                 self.record(sent_event, EventKind::Dropped { message, from, to, why });
             }
-            Passage::Arrives { at: arrives, again } => {
-                let flight = Flight {
+            Passage::Arrives { leaves, at: arrives, again } => {
+                // A flight is large. The usual one isn't borrowed, so it can be built in its slot.
+                let flight = |payload, arrives| Flight {
                     generation: 0,
                     stage: Stage::InFlight,
                     payload: Some(payload),
@@ -138,14 +144,17 @@ impl Cluster {
                     label,
                     sent_event,
                     sent: now,
+                    leaves,
                     arrives,
                     held: None,
                 };
                 if let Some(arrives) = again {
-                    self.launch_duplicate(Flight { arrives, ..flight.clone() });
+                    self.launch_duplicate(flight(payload.clone(), arrives));
                 }
-                (1..=combined.copies).for_each(|nth| self.launch_nth_copy(&flight, nth));
-                self.launch(flight);
+                for nth in 1..=combined.copies {
+                    self.launch_nth_copy(&flight(payload.clone(), arrives), nth);
+                }
+                self.launch(flight(payload, arrives));
             }
         }
     }
@@ -185,7 +194,7 @@ impl Cluster {
 
     /// Puts a duplicate in flight, with its own copy of the content.
     pub(super) fn launch_duplicate(&mut self, mut copy: Flight) {
-        self.state.has_duplicated = true;
+        self.state.duplicated_at = Some(self.state.now);
         if let Some(Payload::Peer(content)) = &mut copy.payload {
             *content = self.state.replicas.duplicate(*content);
         }
@@ -209,6 +218,42 @@ impl Cluster {
             }
         };
         self.state.queue.push(arrives, Due::Arrival { slot, generation });
+    }
+
+    /// Changes the quality of links. The messages that are queued on one leave at its new bandwidth, or else they would block a
+    /// repaired link for as long as the thin one would have needed.
+    pub(super) fn change_links(&mut self, change: &dyn Fn(&mut Network)) {
+        let State { now, network, flights, queue, .. } = &mut self.state;
+        let busy = network.busy_links(*now);
+        change(network);
+        for (from, to, before) in busy {
+            let bandwidth = network.quality(from, to).bandwidth;
+            if bandwidth == before {
+                continue;
+            }
+            let scaled = |span: Span| {
+                let nanoseconds = (u128::from(span.0) * u128::from(before)).checked_div(bandwidth.into());
+                Span(nanoseconds.map_or(0, |long| long.min(u128::from(u64::MAX / 4)) as u64))
+            };
+            network.set_send_queue(from, to, *now + scaled(network.send_queue(from, to, *now)));
+            let is_queued = |flight: &Flight| {
+                (flight.from, flight.to, flight.stage) == (from, to, Stage::InFlight) && flight.leaves > *now
+            };
+            let mut queued: Vec<(u32, u32)> = (0..)
+                .zip(flights.iter())
+                .filter(|(_, flight)| is_queued(flight))
+                .map(|(slot, flight)| (flight.message.0, slot))
+                .collect();
+            queued.put_in_order();
+            for (_, slot) in queued {
+                let flight = &mut flights[slot as usize];
+                let (waits, travels) =
+                    (scaled(flight.leaves.since(*now)), flight.arrives.since(flight.leaves));
+                (flight.leaves, flight.arrives) = (*now + waits, *now + waits + travels);
+                flight.generation = flight.generation.wrapping_add(1);
+                queue.push(flight.arrives, Due::Arrival { slot, generation: flight.generation });
+            }
+        }
     }
 
     /// Frees a flight's slot and returns its payload.
@@ -245,14 +290,11 @@ impl Cluster {
                 None
             }
         };
-        let is_late = || {
-            node.line
-                .iter()
-                .skip(node.at_work)
-                .find_map(came)
-                .is_some_and(|came| self.state.now.since(came) > node.setup.shed)
-        };
-        (node.setup.queue > 0 && node.line.len() - node.at_work >= node.setup.queue as usize)
+        let mut waiting = node.ready.iter().chain(node.line.iter().skip(node.at_work));
+        let mut is_late =
+            || waiting.find_map(came).is_some_and(|came| self.state.now.since(came) > node.setup.shed);
+        (node.setup.queue > 0
+            && node.ready.len() + node.line.len() - node.at_work >= node.setup.queue as usize)
             || (node.setup.shed > Span::ZERO && is_late())
     }
 

@@ -82,12 +82,12 @@ impl Cluster {
     fn offer_changes(&mut self) {
         let leaders = self.state.controllers().filter(|(_, status)| status.leads_in.is_some());
         let Some((leader, status)) = leaders.max_by_key(|(_, status)| status.leads_in) else { return };
-        let line = &mut self.state.nodes[leader.index()].line;
+        let node = &mut self.state.nodes[leader.index()];
         let number = |work: &Work| if let Work::Reshape { number, .. } = work { *number } else { 0 };
-        let known = line.iter().map(number).fold(status.proposed, u32::max);
+        let known = node.pending().map(number).fold(status.proposed, u32::max);
         let Operator { changes, offered, .. } = &mut self.state.operator;
         for Change { number, change, cause } in changes.iter().filter(|one| one.number > known).cloned() {
-            line.push_back(Work::Reshape { number, change, cause });
+            node.line.push_back(Work::Reshape { number, change, cause });
             offered.retain(|(other, _)| *other != cause);
             offered.push((cause, self.trace.len()));
         }

@@ -72,7 +72,10 @@ pub enum ActivityKind {
         operations: u16,
     },
     /// The node started to flush its disk.
-    Flushing,
+    Flushing {
+        /// With group commit, no worker waits for the disk.
+        occupies_worker: bool,
+    },
     Flushed,
     /// The node was paused. Its current work restarts when it resumes.
     Stopped,

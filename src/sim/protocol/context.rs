@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::{Answer, Described, HandlerError, Label, Protocol, Request, Roster, SessionToken, Token, Told};
 use crate::history::History;
 use crate::ids::{EventId, Key, NodeId, OpId};
+use crate::network::Network;
 use crate::observe::lost_writes::Name;
 use crate::observe::milestone::Milestone;
 use crate::random::Random;
@@ -34,9 +35,20 @@ pub struct Environment<'a> {
     pub(crate) event: EventId,
     pub(crate) history: &'a History,
     pub(crate) roster: &'a Roster,
+    pub(crate) links: Links<'a>,
     pub(crate) random: &'a mut Random,
     pub(crate) effects: &'a mut Effects,
     pub(crate) timer_slots: &'a mut TimerSlots,
+}
+
+/// A node's outgoing links.
+#[derive(Clone, Copy)]
+pub(crate) struct Links<'a> {
+    pub(crate) network: &'a Network,
+    pub(crate) now: Time,
+    pub(crate) from: NodeId,
+    /// For an inner replica: the node of each member of its group.
+    pub(crate) members: Option<&'a [NodeId]>,
 }
 
 /// The effects of a replica inside another protocol.
@@ -140,6 +152,18 @@ impl Environment<'_> {
         self.effects.notes.push(note);
     }
 
+    /// Lends this environment to a replica whose node numbers are positions in `members`, or else the cluster's own.
+    pub fn among<'b>(&'b mut self, members: Option<&'b [NodeId]>) -> Environment<'b> {
+        Environment {
+            token: self.token.clone(),
+            links: Links { members, ..self.links },
+            random: self.random,
+            effects: self.effects,
+            timer_slots: self.timer_slots,
+            ..*self
+        }
+    }
+
     /// Runs a handler of an inner replica, and returns its effects without carrying them out.
     pub fn within<Q: Protocol>(
         &mut self,
@@ -157,6 +181,7 @@ impl Environment<'_> {
             history: self.history,
             // An inner replica has its own node numbers, and the outer protocol manages its group.
             roster: &Roster::default(),
+            links: self.links,
             random: self.random,
             effects: &mut effects,
             timer_slots: self.timer_slots,
@@ -174,32 +199,8 @@ impl<'a, P: Protocol> Context<'a, P> {
     where
         Q: Protocol<Message = P::Message, Timer = P::Timer>,
     {
-        let Environment {
-            clock,
-            monotonic_clock,
-            token,
-            client_caches_map,
-            has_service_time,
-            event,
-            history,
-            roster,
-            random,
-            effects,
-            timer_slots,
-        } = &mut self.environment;
-        let environment = Environment {
-            clock: *clock,
-            monotonic_clock: *monotonic_clock,
-            token: token.clone(),
-            client_caches_map: *client_caches_map,
-            has_service_time: *has_service_time,
-            event: *event,
-            history,
-            roster,
-            random,
-            effects,
-            timer_slots,
-        };
+        let members = self.environment.links.members;
+        let environment = self.environment.among(members);
         handler(&mut Context { environment, outbox: self.outbox })
     }
 
@@ -250,6 +251,14 @@ impl<'a, P: Protocol> Context<'a, P> {
     /// The network may lose it.
     pub fn send(&mut self, to: NodeId, message: P::Message) {
         self.outbox.sends.push((to, message));
+    }
+
+    /// How long the link to a node still needs for the messages that have left this one, as a socket's send buffer shows. It is
+    /// zero unless the link's bandwidth is limited.
+    pub fn send_queue(&self, to: NodeId) -> Span {
+        let Links { network, now, from, members } = self.environment.links;
+        let to = members.map_or(to, |members| members[to.index()]);
+        network.send_queue(from.into(), to.into(), now)
     }
 
     pub fn reply(&mut self, request: Request, answer: Answer) {

@@ -50,11 +50,23 @@ pub struct Label {
     pub op: Option<OpId>,
     /// The newest version that it carries: its colour on the stage.
     pub version: Option<(Key, Version)>,
+    /// Whether it overtakes the other messages that are queued on its link, as a heartbeat on its own connection does. Otherwise
+    /// one large message would make its sender look dead.
+    pub is_urgent: bool,
 }
 
 impl Label {
     pub fn new(kind: &impl Described, bytes: u32) -> Self {
-        Self { kind: kind.kind(), bytes, op: None, version: None }
+        Self::plain(kind.kind(), bytes)
+    }
+
+    pub const fn plain(kind: u8, bytes: u32) -> Self {
+        Self { kind, bytes, op: None, version: None, is_urgent: false }
+    }
+
+    #[must_use]
+    pub fn urgent(self) -> Self {
+        Self { is_urgent: true, ..self }
     }
 
     #[must_use]

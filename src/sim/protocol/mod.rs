@@ -27,7 +27,7 @@ pub use crate::reasons::Reason;
 pub use abilities::{Abilities, Ballot, Host, Load, Weigh, Weighed};
 pub use about::{About, Name};
 pub use context::{Context, Environment, Fates, InnerEffects, TimerId};
-pub(crate) use context::{Effects, Outbox, TimerSlots};
+pub(crate) use context::{Effects, Links, Outbox, TimerSlots};
 pub use drawing::{Carries, Drawing};
 pub use health_check::{HealthCheck, Readiness};
 pub use joining::{Joining, MemberChange, NextStep, Roster};

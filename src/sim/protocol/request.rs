@@ -60,7 +60,7 @@ pub enum Answer {
     Swapped(Version),
     /// The compare-and-set found another value and wrote nothing.
     NotSwapped,
-    /// Refused, certainly without effect.
+    /// Refused, certainly without effect: it is a read, or every node would refuse every copy of the request.
     Refused(Reason),
     /// It may or may not take effect.
     Unknown(Reason),
@@ -68,8 +68,8 @@ pub enum Answer {
     Redirect(NodeId),
     /// This key is kept elsewhere: the client asks there, and begins there the next time it is about this key.
     Moved(NodeId),
-    /// Refused, but the node won't remember that. If the client has sent the request before, that attempt may still take
-    /// effect, so the outcome is unknown.
+    /// This node refuses this copy of the request. If the client has retried, or the network has duplicated a message meanwhile,
+    /// another copy may still take effect, so the outcome is unknown.
     RefusedAttempt(Reason),
 }
 

@@ -161,18 +161,6 @@ fn a_request_that_arrives_twice_is_carried_out_once() {
     }
 }
 
-/// A refusal says that it had no effect and never will.
-#[test]
-fn a_refused_removal_that_arrives_again_is_refused_again() {
-    let mut cluster = three(Data::Set);
-    let again = ask_twice(&mut cluster, 0, remove(5));
-    assert!(matches!(cluster.history().operations[0].outcome, Outcome::Refused(_)));
-    ask(&mut cluster, 0, insert(5));
-    cluster.act(&again);
-    settle(&mut cluster);
-    assert_eq!(read(&mut cluster, 0), [5]);
-}
-
 /// A client whose first node does not answer asks the next one.
 fn retried(data: Data, call: Call) -> Cluster {
     let mut setup = setup(1, 3);

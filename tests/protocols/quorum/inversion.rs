@@ -85,6 +85,25 @@ fn read_repair_may_come_in_time() {
     assert_eq!((values(&store, 1), values(&store, 2)), (vec![7], vec![7]));
 }
 
+#[test]
+fn with_blocking_read_repair_no_read_returns_a_value_that_the_next_one_misses() {
+    let returns_it = |repair| {
+        let mut cluster = start::<Quorum>(&line(&[0, 400, 1_000]), majorities(repair));
+        let cut = |a, b| Action::Cut(node(a), node(b));
+        [cut(0, 1), cut(0, 2), write(0, K, 7)].iter().for_each(|action| at(&mut cluster, 1, action));
+        [Action::Heal(node(0), node(1)), read(0, K)].iter().for_each(|action| at(&mut cluster, 10, action));
+        // n2 has replied by now, and its repair is still in flight.
+        at(&mut cluster, 15, &cut(0, 1));
+        at(&mut cluster, 600, &read(2, K));
+        until(&mut cluster, 1_200);
+        assert!(values(&cluster, 2).is_empty());
+        outcome(&cluster, 1).is_success()
+    };
+    assert_eq!([ReadRepair::On, ReadRepair::Blocking].map(returns_it), [true, false]);
+    let store = run::<Quorum>(majorities(ReadRepair::Blocking));
+    assert_eq!((values(&store, 1), values(&store, 2)), (vec![7], vec![7]));
+}
+
 /// A write of the leaderless store takes n - 1 messages and their answers; of the register, twice that; a read of it
 /// too, unless all of the majority agree.
 #[test]
@@ -129,4 +148,14 @@ fn silence_makes_the_minimum_more() {
     until(&mut store, 2_000);
     assert_eq!((values(&store, 1), values(&store, 3)), (vec![1], vec![1_001]));
     assert_eq!(outcome(&store, 2), netsplit_sim::history::Outcome::Written);
+}
+
+#[test]
+fn reads_can_ask_the_minimum_while_writes_go_to_every_replica() {
+    let rules = Rules { r: 2, w: 2, ask: Contacted::MinimumForReads, ..Rules::defaults(5) };
+    let mut store = start::<Quorum>(&line(&[0, 100, 200, 300, 400]), rules);
+    at(&mut store, 1, &write(0, K, 7));
+    at(&mut store, 50, &read(0, K));
+    until(&mut store, 100);
+    assert_eq!(["Store", "Fetch"].map(|kind| sent(&store, kind)), [4, 1]);
 }

@@ -1,4 +1,4 @@
-//! Requests that reach a coordinator twice, and requests that are refused.
+//! Requests that reach a coordinator twice, and requests that it doesn't support.
 
 use netsplit_protocols::atomic_register::{self, AtomicRegister};
 use netsplit_protocols::quorum::{Quorum, Rules, Versions};
@@ -7,12 +7,9 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, NodeId, Value};
 use netsplit_sim::protocol::{Protocol, Settings};
-use netsplit_sim::random::Jitter;
-use netsplit_sim::setup::{LinkQuality, LinkSetup};
 use netsplit_sim::time::Span;
-use netsplit_sim::trace::{EventKind, REQUEST};
 
-use super::{K, at, copies, cut_off, line, noted, outcome, read, start, until, values, write};
+use super::{K, at, copies, line, outcome, read, start, until, values, write};
 
 /// One node. The first client's answer is lost and it asks again, after the second client has written; in between the
 /// node may crash.
@@ -50,81 +47,6 @@ fn a_write_that_is_asked_for_twice_is_made_once() {
     check::<Quorum>(Rules::defaults(1));
     check::<Quorum>(Rules { versions: Versions::Vectors, ..Rules::defaults(1) });
     check::<AtomicRegister>(atomic_register::Settings::defaults(1));
-}
-
-/// A write that was refused stays without effect, even if a second copy of the request comes later.
-#[test]
-fn what_was_refused_is_not_written_after_all() {
-    let mut setup = line(&[0, 100, 200]);
-    let jitter = Jitter::Uniform { low_ms: 0.0, high_ms: 800.0 };
-    let quality = LinkQuality { jitter, duplicate: 1.0, ..setup.network };
-    setup.links.push(LinkSetup { a: NodeId(0).into(), b: ClientId(0).into(), quality, one_way: false });
-    let mut late = 0;
-    for seed in 0..20 {
-        setup.seed = seed;
-        let mut cluster = start::<AtomicRegister>(
-            &setup,
-            atomic_register::Settings { timeout: Span::from_ms(50), ..Settings::defaults(3) },
-        );
-        cut_off(&[0], 3).iter().for_each(|cut| cluster.act(cut));
-        at(&mut cluster, 1, &write(0, K, 7));
-        while noted(&cluster, "coordinator gave up") == 0 {
-            assert!(cluster.step());
-        }
-        let asked = requests(&cluster);
-        cluster.act(&Action::HealAll);
-        until(&mut cluster, 3_000);
-        late += requests(&cluster) - asked;
-        assert!(matches!(outcome(&cluster, 0), Outcome::Refused(_)));
-        assert_eq!(copies(&cluster, K), [[0; 0]; 3], "seed {seed}");
-    }
-    assert!(late > 10, "the second copy came late {late} times");
-}
-
-/// The same with the seventeenth sibling: it is refused, another client resolves the sixteen, and then the second copy
-/// of the request comes.
-#[test]
-fn a_sibling_that_was_refused_is_not_made_after_all() {
-    let mut setup = line(&[0]);
-    for c in 1..18 {
-        let mut client = setup.clients[0].clone();
-        client.name = format!("c{}", c + 1);
-        setup.clients.push(client);
-    }
-    let jitter = Jitter::Uniform { low_ms: 0.0, high_ms: 800.0 };
-    let quality = LinkQuality { jitter, duplicate: 1.0, ..setup.network };
-    setup.links.push(LinkSetup { a: NodeId(0).into(), b: ClientId(16).into(), quality, one_way: false });
-    let mut late = 0;
-    for seed in 0..20 {
-        setup.seed = seed;
-        let mut cluster = start::<Quorum>(
-            &setup,
-            Rules { versions: Versions::Vectors, ..Rules::defaults(setup.nodes.len() as u16) },
-        );
-        for client in 0..17 {
-            at(&mut cluster, 10 + 10 * u64::from(client), &write(client, K, u64::from(client) + 1));
-        }
-        while requests(&cluster) < 17 {
-            assert!(cluster.step());
-        }
-        cluster.act(&read(17, K));
-        while requests(&cluster) < 18 || !outcome(&cluster, 17).is_success() {
-            assert!(cluster.step());
-        }
-        let asked = requests(&cluster);
-        cluster.act(&write(17, K, 99));
-        until(&mut cluster, 3_000);
-        late += requests(&cluster) - asked - 1;
-        assert!(matches!(outcome(&cluster, 16), Outcome::Refused(_)), "seed {seed}");
-        assert_eq!(copies(&cluster, K), [[99]], "seed {seed}");
-    }
-    assert!(late > 10, "the second copy came late {late} times");
-}
-
-/// How many requests reached a node.
-fn requests(machine: &Cluster) -> usize {
-    let is_it = |kind| matches!(kind, EventKind::Delivered { label: REQUEST, .. });
-    machine.trace().kept().iter().filter(|event| is_it(event.kind)).count()
 }
 
 /// Every message arrives twice. A replica that answers twice counts once.

@@ -53,7 +53,7 @@ fn careless_movers_are_caught() {
         ("single", Careless::SealsOneFewer, 0),
         ("primary-backup", Careless::SealsOneFewer, 166),
         ("quorum", Careless::SealsOneFewer, 43),
-        ("abd", Careless::SealsOneFewer, 14),
+        ("abd", Careless::SealsOneFewer, 55),
         ("gossip", Careless::SealsOneFewer, 2),
         ("raft", Careless::SealsOneFewer, 0),
     ];

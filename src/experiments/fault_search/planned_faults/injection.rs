@@ -161,7 +161,7 @@ impl<'a> Injector<'a> {
                     .nodes
                     .since(steps)
                     .iter()
-                    .find(|step| step.what == ActivityKind::Flushing)
+                    .find(|step| matches!(step.what, ActivityKind::Flushing { .. }))
                     .map(|step| step.node),
                 Trigger::RareEvent(passes) => first_after(passes, self.rare_events()),
                 Trigger::RareUnicast(passes) => {

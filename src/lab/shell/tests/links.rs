@@ -150,7 +150,7 @@ fn links_fit_a_qr_code_that_scans_from_a_distance() {
         "{presets:?}"
     );
     // Their advanced parameters are newer than the prefixes, so each name is spelled out.
-    assert!(real.iter().all(|length| *length <= 240), "{real:?}");
+    assert!(real.iter().all(|length| *length <= 245), "{real:?}");
     // The notes and the steps of these are newer than the prefixes too.
     assert!(watched.iter().all(|length| *length <= 300), "{watched:?}");
     assert!(built[15] <= 220 && built[26] <= 255, "{built:?}");

@@ -114,7 +114,7 @@ fn larger_batches_let_an_overloaded_disk_keep_up() {
         r#"keys = 10
         protocol = { name = "single" }
         network = { base_ms = 0.001 }
-        nodes = [{ name = "server", fsync_ms = 5, queue = 8 }]
+        nodes = [{ name = "server", fsync_ms = 5, group_commit = false, queue = 8 }]
         clients = [{ name = "clients", pace = { kind = "open", per_second = 1000 }, mix = { write = 1 }, linger_ms = 1000, timeout_ms = 150, batch = 2 }]"#,
     );
     let mut lab = lab();

@@ -210,7 +210,12 @@ fn is_same(permission: Permission, start: &Scenario, own: &Scenario) -> bool {
                     Err(_) => true,
                 }
             }),
-            Permission::Hardware => are_copies(start, own, |a, b| hardware(a) == hardware(b)),
+            Permission::Hardware => {
+                // An older run loses group commit as soon as it has a slow disk, which the student may have added or removed.
+                let compares_flushes = start.has_flush_time() && own.has_flush_time();
+                are_copies(start, own, |a, b| hardware(a) == hardware(b))
+                    && (!compares_flushes || are_copies(start, own, |a, b| a.group_commit == b.group_commit))
+            }
             Permission::Nodes => are_copies(start, own, |a, b| a.price.total_cmp(&b.price).is_eq()),
             Permission::Network => (start.network, &start.links) == (own.network, &own.links),
             Permission::Retries => clients.all(|(a, b)| with_retries_of(a, b) == *a),
@@ -262,7 +267,8 @@ fn are_copies(start: &Scenario, own: &Scenario, is_like: fn(&Node, &Node) -> boo
 }
 
 fn hardware(node: &Node) -> Node {
-    Node { name: String::new(), position: Position::default(), region: 0, spare: false, price: 0.0, ..*node }
+    let (name, position) = (String::new(), Position::default());
+    Node { name, position, region: 0, spare: false, price: 0.0, group_commit: true, ..*node }
 }
 
 fn with_retries_of(client: &Client, other: &Client) -> Client {

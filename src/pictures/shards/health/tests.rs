@@ -399,7 +399,7 @@ fn a_replaced_replica_is_seen_being_copied_until_its_shard_works_again() {
 fn a_shard_that_keeps_losing_its_leader_is_unstable_instead_of_flickering() {
     let mut session =
         cluster(r#"name = "raft", timeout_ms = 150, spread_ms = 150, heartbeat_ms = 140"#, 2, "");
-    let quality = netsplit_sim::setup::LinkQuality { loss: 0.3, ..session.setup().network };
+    let quality = netsplit_sim::setup::LinkQuality { loss: 0.35, ..session.setup().network };
     act(&mut session, Action::SetNetwork(quality));
     play_to(&mut session, 12_000);
     let surveys = &session.cluster().activity().surveys;

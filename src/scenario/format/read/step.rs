@@ -204,7 +204,8 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         "delete" => of_client(fields, &|fields| Call::delete(key(fields))),
         "cas" => of_client(fields, &|fields| Call::Cas {
             key: key(fields),
-            from: fields.integer("from", any.clone()).map(Value),
+            // A counter can be 0.
+            from: fields.integer("from", 0..=*any.end()).map(Value),
             to: value(fields, "to"),
         }),
         "add" => of_client(fields, &|fields| Call::Add {

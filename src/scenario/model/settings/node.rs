@@ -52,6 +52,8 @@ pub fn node(node: &mut Node, each: &mut dyn Visitor) {
     let times = Setting::plain("hiccup_times", ("×", 1.0, f64::from(limits::SLOW)));
     each.number(&times, &mut node.hiccup_times);
     each.number(&Setting::new("fsync_ms", texts::FSYNC, texts::FSYNC_HELP, ms), &mut node.fsync);
+    let group_commit = Setting::choice("group_commit", texts::GROUP_COMMIT, texts::GROUP_COMMIT_HELP);
+    each.truth(&group_commit, [texts::NO, texts::YES], &mut node.group_commit);
     let persistent = Setting::choice("persistent", texts::PERSISTENT, texts::PERSISTENT_HELP);
     each.truth(&persistent, [texts::NO, texts::YES], &mut node.persistent);
     let most = limits::SPAN.as_ms();

@@ -81,6 +81,8 @@ texts! {
     PERSISTENT_HELP = "Without persistence, a crash wipes the node, and it restarts empty.";
     FSYNC = "Disk flush time";
     FSYNC_HELP = "How long the node waits for its disk (fsync) whenever something must survive a crash.";
+    GROUP_COMMIT = "Group commit";
+    GROUP_COMMIT_HELP = "Writes that arrive during a flush share the next one. Without this, each write has its own flush, and occupies a worker meanwhile.";
 }
 
 // When clients send.

@@ -134,6 +134,9 @@ fn a_link_shows_where_a_city_was_before_its_drag() {
 #[test]
 fn the_throughput_meter_appears_at_the_same_instant_from_either_side() {
     let mut lab = example("leader-and-followers").lab;
+    let mut scenario = lab.run(Side::A).session.scenario().clone();
+    scenario.nodes.iter_mut().for_each(|node| node.group_commit = false);
+    assert!(lab.apply(|lab| lab.workspace.edit(Side::A, scenario)));
     play_on(&mut lab, 1_000);
     for (delay, ms) in [(Span::from_ms(200), 2_000), (Span::ZERO, 5_000)] {
         for node in 0..3 {

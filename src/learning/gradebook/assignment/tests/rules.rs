@@ -2,6 +2,7 @@
 
 use netsplit_scenario::model::{Coordinates, Partitioning};
 use netsplit_sim::ids::Endpoint;
+use netsplit_sim::time::Span;
 
 use super::*;
 use crate::assignment::outage::Outage;
@@ -49,6 +50,16 @@ fn each_permission_allows_its_own_change_and_those_that_it_includes() {
         };
         assert_eq!(all.filter(allows).collect::<Vec<_>>(), allowing);
     }
+}
+
+#[test]
+fn group_commit_counts_as_hardware_only_if_flushes_take_time_before_and_after() {
+    let slowed = |own: &mut Scenario| own.script.push(step(1, Action::SlowDisk(NodeId(0), Span::from_ms(5))));
+    let upgraded = |own: &mut Scenario| own.nodes.iter_mut().for_each(|node| node.group_commit = false);
+    let (terms, start) = (Terms { free: vec![Permission::Faults], ..Terms::default() }, cluster("raft", &[]));
+    let own = changed(&changed(&start, slowed), upgraded);
+    assert!(admitted(&terms, &start, own.clone()).is_ok());
+    assert!(admitted(&terms, &changed(&start, slowed), own).is_err());
 }
 
 #[test]

@@ -44,7 +44,7 @@ impl Work {
                     server.from_clients += u32::from(operations > 0);
                     server.from_servers += u32::from(operations == 0);
                 }
-                ActivityKind::Flushing => server.is_flushing = true,
+                ActivityKind::Flushing { .. } => server.is_flushing = true,
                 ActivityKind::Flushed => server.is_flushing = false,
                 ActivityKind::Stopped => {
                     server.waiting += server.started.drain(..).len();

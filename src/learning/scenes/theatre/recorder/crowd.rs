@@ -73,7 +73,7 @@ impl Counter {
                 }
                 ActivityKind::Served { place, .. } => usize::from(place)..usize::from(place) + 1,
                 ActivityKind::Stopped | ActivityKind::Crashed => 0..began.len(),
-                ActivityKind::Came | ActivityKind::Flushing | ActivityKind::Flushed => continue,
+                ActivityKind::Came | ActivityKind::Flushing { .. } | ActivityKind::Flushed => continue,
             };
             let worked: f64 = began.drain(ended).map(|began| step.at.since(began).as_ms()).sum();
             self.crowd.busy_ms += worked / f64::from(*workers);

@@ -204,9 +204,11 @@ fn golden_links_hold_what_they_held() {
     assert_eq!(links.len(), texts.len());
     for ((line, shared), text) in links.iter().zip(&texts) {
         let written = netsplit_scenario::format::text::write(&shared.scenario);
-        // The upgrade adds one field to a sharded cluster.
+        // The upgrade adds one field to a sharded cluster, and one to nodes whose flushes take time.
         let kept = |text: &str| -> Vec<String> {
-            let is_upgrade = |line: &&str| line.starts_with("revision = ") || *line == "controllers = 1";
+            let is_upgrade = |line: &&str| {
+                line.starts_with("revision = ") || ["controllers = 1", "group_commit = false"].contains(line)
+            };
             text.lines().filter(|line| !is_upgrade(line)).map(str::to_owned).collect()
         };
         assert_eq!(kept(&written), kept(text), "{line}");

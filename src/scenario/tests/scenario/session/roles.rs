@@ -200,7 +200,7 @@ fn a_slow_disk_delays_writes_until_it_is_restored() {
     let normal = value("write.p50_ms", 0);
     assert!((value("write.p50_ms", 1_000) - normal - 40.0).abs() < 1e-6);
     assert_eq!((value("read.p50_ms", 1_000), value("write.p50_ms", 2_000)), (normal, normal));
-    assert!(value("utilisation.n1", 1_000) > 0.0);
+    assert_eq!(value("utilisation.n1", 1_000), 0.0, "no worker waits for a shared flush");
 }
 
 #[test]

@@ -41,7 +41,10 @@ fn an_outage_counts_for_as_long_as_it_lasts() {
         ..Client::new("c1", Position::default())
     };
     let closed = Pace::Closed { think: Span::from_ms(10) };
-    let near = |found: Option<f64>, expected: f64| found.is_some_and(|found| (found - expected).abs() < 0.01);
+    // A request that waits for the last 250 ms of an outage still counts as served.
+    let near = |found: Option<f64>, expected: f64| {
+        found.is_some_and(|found| (-0.01..=0.0125).contains(&(found - expected)))
+    };
     for pace in [closed, Pace::Open { per_second: 100.0 }] {
         for reads in [0, 20] {
             let (time, outages, _) = all_must_answer(&[(5, 8)], client(reads, pace));
