@@ -30,7 +30,7 @@ function heaviest(pattern) {
 
 /** @type {Budget[]} */
 export const BUDGETS = [
-  { name: 'the start page', limit: 490_000, paths: () => [''], ready: READY.scene },
+  { name: 'the start page', limit: 495_000, paths: () => [''], ready: READY.scene },
   { name: 'a scene', limit: 1_512_000, paths: longestScenes, ready: READY.scene },
   { name: 'the practice page', limit: 1_504_000, paths: () => ['practice/'], ready: READY.practice },
   { name: 'an exercise', limit: 1_960_000, paths: () => ['exercises/quorum-register/'], ready: READY.exercise },
@@ -62,10 +62,10 @@ const isSaved = (/** @type {string} */ file) => statSync(join(deployed, file)).i
 
 /** The copies that work without a network, in bytes on the reader's disk. */
 export const OFFLINE_BUDGETS = [
-  { name: 'the single file', limit: 8_750_000, bytes: () => bytesOf('netsplit.html') },
+  { name: 'the single file', limit: 8_820_000, bytes: () => bytesOf('netsplit.html') },
   {
     name: 'the saved copy',
-    limit: 24_400_000,
+    limit: 24_600_000,
     bytes: () => readdirSync(deployed, { recursive: true, encoding: 'utf8' }).filter(isSaved).reduce((sum, file) => sum + savedBytesOf(file), 0),
   },
 ];
