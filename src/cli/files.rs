@@ -5,6 +5,7 @@ use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
 use netsplit_checkers::formats::jsonl::BYTES_LIMIT;
+use netsplit_files::text;
 
 /// The size of the first buffer for a pipe, whose length isn't known.
 const FIRST_BUFFER: usize = 1 << 16;
@@ -15,9 +16,7 @@ pub(crate) fn read_file(name: &str) -> Result<Option<String>, String> {
         return Ok(None);
     }
     let bytes = read_bytes(Path::new(name)).map_err(|error| format!("{name} can't be read: {error}\n"))?;
-    String::from_utf8(bytes).map(Some).map_err(|_| {
-        format!("{name} can't be read: it isn't UTF-8 text. Save it as UTF-8 (in Excel, as “CSV UTF-8”)\n")
-    })
+    text::decode(&bytes).exact().map(Some).map_err(|why| format!("{name} can't be read: {why}\n"))
 }
 
 /// The contents of a file, or of standard input if the path is `-`.
@@ -80,6 +79,40 @@ mod tests {
         let mut source = io::repeat(b'x').take(5);
         assert!(read_at_most(&mut source, LIMIT as u64 + 1, LIMIT).is_err());
         assert_eq!(source.limit(), 5);
+    }
+
+    #[test]
+    fn commands_honour_a_byte_order_mark_and_name_another_encoding() {
+        let folder = std::env::temp_dir().join(format!("netsplit-encodings-{}", std::process::id()));
+        std::fs::create_dir_all(&folder).expect("a folder");
+        let scenario = "title = 'Tür'\nprotocol = { name = 'raft' }\nnodes = [{ name = 'n1' }]";
+        for (command, text) in
+            [("check", "client,start,end,op,key,value\na,1,2,write,Tür,3"), ("link", scenario)]
+        {
+            let utf16 = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+            let [plain, marked, latin1] =
+                [text.into(), utf16, text.chars().map(|c| c as u8).collect()].map(|bytes: Vec<u8>| {
+                    let file = folder.join(command);
+                    std::fs::write(&file, bytes).expect("a file");
+                    perform(&[command.to_owned(), file.display().to_string()], &read_file)
+                });
+            assert!(plain.code == 0 && plain.out == marked.out, "{}", marked.error);
+            assert!(latin1.code == 64 && latin1.error.contains(text::OTHER_ENCODING), "{}", latin1.error);
+        }
+        std::fs::remove_dir_all(&folder).expect("it was there");
+    }
+
+    #[test]
+    fn a_comment_in_a_json_scenario_is_named() {
+        for (text, line) in [("// mine\n{}", 1), ("/* my\nown */ {}", 1), ("{\n  # mine\n}", 2)] {
+            let reply = perform(&["run".to_owned(), "a.json".to_owned()], &|_| Ok(Some(text.to_owned())));
+            assert!(
+                reply.error.contains(&format!("line {line}"))
+                    && reply.error.contains("JSON doesn't allow comments"),
+                "{}",
+                reply.error
+            );
+        }
     }
 
     #[test]

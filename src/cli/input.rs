@@ -55,10 +55,17 @@ fn scenario(source: &str, text: Option<&str>) -> Result<Input, String> {
         Some(text) if looks_like_a_link(text) => {
             from_link(text).map_err(|problems| sentences(source, &problems))
         }
-        Some(text) if text.trim_start().starts_with('{') => {
+        Some(text) if is_json(text) => {
             let file = serde_json::from_str(text).map_err(|error| {
                 let (line, column) = (error.line(), error.column());
-                format!("{source}: line {line}, column {column}: {}\n", formats::json_mistake(&error))
+                let found = text.lines().nth(line - 1).and_then(|it| it.get(column.saturating_sub(1)..));
+                let mistake = match found {
+                    Some(rest) if is_comment(rest) => {
+                        "JSON doesn't allow comments. Remove this one".to_owned()
+                    }
+                    _ => formats::json_mistake(&error),
+                };
+                format!("{source}: line {line}, column {column}: {mistake}\n")
             })?;
             from_json(file).map_err(|problems| sentences(source, &problems))
         }
@@ -68,6 +75,17 @@ fn scenario(source: &str, text: Option<&str>) -> Result<Input, String> {
         }
         None => Err(missing(source, ", and this is not a link")),
     }
+}
+
+fn is_json(text: &str) -> bool {
+    let text = text.trim_start();
+    let text = text.strip_prefix("/*").and_then(|rest| rest.split_once("*/")).map_or(text, |(_, rest)| rest);
+    let mut lines = text.lines().map(str::trim_start);
+    lines.find(|line| !line.is_empty() && !is_comment(line)).is_some_and(|line| line.starts_with('{'))
+}
+
+fn is_comment(text: &str) -> bool {
+    ["//", "/*", "#"].iter().any(|start| text.starts_with(start))
 }
 
 fn from_link(text: &str) -> Result<Input, Vec<Problem>> {

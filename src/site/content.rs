@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use netsplit_exercises::Exercise;
-use netsplit_scenario::format::files::FileProblem;
+use netsplit_scenario::format::files::{FileProblem, read_text};
 use netsplit_scenes::Scene;
 use netsplit_scenes::chapters::{Book, Chapter, Placed};
 use netsplit_scenes::course::{self, Lesson};
@@ -130,7 +130,7 @@ pub(crate) fn lesson_path(lesson: &Lesson) -> String {
 }
 
 pub(crate) fn read_file(path: &Path) -> Result<String, String> {
-    std::fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
+    read_text(path).map_err(|problems| format!("{}: {}", path.display(), problems[0]))
 }
 
 pub(crate) fn lines(problems: Vec<FileProblem>) -> String {

@@ -6,6 +6,7 @@ use std::path::Path;
 const ALLOWED: &[(&str, &[&str])] = &[
     ("watch-macro", &[]),
     ("texts", &[]),
+    ("files", &[]),
     ("browser", &[]),
     ("sim", &[]),
     ("svg", &[]),
@@ -140,7 +141,8 @@ fn no_arrow_points_up() {
             else {
                 continue;
             };
-            assert!(allowed.contains(&used) || used == "test-seeds", "{crate_name} must not use {used}");
+            let is_for_all = ["test-seeds", "files"].contains(&used);
+            assert!(allowed.contains(&used) || is_for_all, "{crate_name} must not use {used}");
         }
     }
 }

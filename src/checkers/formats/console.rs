@@ -15,7 +15,7 @@ use std::fmt::Write;
 use clojure_reader::edn::{self, Edn};
 
 use super::edn::clojure;
-use super::jepsen::{self, Event};
+use super::jepsen::{self, Event, Timestamps};
 use super::{Name, Spelling, Unsayable, log, unsayable};
 use crate::formats::jsonl::Problem;
 use crate::history::observation::{Call, Observations, Outcome};
@@ -75,7 +75,8 @@ pub(super) fn read(text: &str) -> Result<Recording, Problem> {
         for (index, line) in text.lines().enumerate() {
             is_strict |= line == STRICT;
             if let Some(words) = event(line) {
-                jepsen::push(&mut events, Event::of(index + 1, fields(index + 1, &words, is_strict)?)?)?;
+                let fields = fields(index + 1, &words, is_strict)?;
+                jepsen::push(&mut events, Event::of(index + 1, fields, &mut Timestamps::default())?)?;
             }
         }
         jepsen::history(text, events, KEY)

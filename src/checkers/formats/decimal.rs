@@ -23,7 +23,7 @@ pub(super) fn number(text: &str) -> Option<i128> {
     Some(if is_negative { -parts } else { parts })
 }
 
-pub(super) fn digits(text: &str) -> Option<i128> {
+fn digits(text: &str) -> Option<i128> {
     // A longer number isn't a time, and would overflow when scaled.
     let is_number = text.len() < 20 && are_digits(text);
     text.parse().ok().filter(|_| is_number)

@@ -11,7 +11,7 @@ mod writing;
 use clojure_reader::edn::{self, Edn};
 use clojure_reader::error::{Code, Error};
 
-use super::jepsen::{self, Event};
+use super::jepsen::{self, Event, Timestamps};
 use super::{items, limits};
 use crate::formats::jsonl::Problem;
 use crate::recording::Recording;
@@ -23,7 +23,7 @@ pub(super) fn read(text: &str) -> Result<Recording, Problem> {
 }
 
 pub(super) fn events(text: &str) -> Result<Vec<Event<'_>>, Problem> {
-    let mut events = Vec::new();
+    let (mut events, mut timestamps) = (Vec::new(), Timestamps::default());
     items::each(text, |line, rest| {
         let entry = limits::entry(rest);
         let (form, after) = edn::read(entry).map_err(|error| {
@@ -34,7 +34,7 @@ pub(super) fn events(text: &str) -> Result<Vec<Event<'_>>, Problem> {
         let Edn::Map(fields) = &mut form else {
             return Err(Problem { line, field: "", expected: texts::EDN_MAP.to_owned() });
         };
-        jepsen::push(&mut events, Event::of(line, std::mem::take(fields))?)?;
+        jepsen::push(&mut events, Event::of(line, std::mem::take(fields), &mut timestamps)?)?;
         Ok(&rest[entry.len() - after.len()..])
     })?;
     Ok(events)

@@ -1,7 +1,7 @@
 //! The operations of a file that can be read in two ways. A history has the first reading, and
 //! [`crate::recording`] checks the second one too, so that no result depends on the choice.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_sim::ids::{Key, OpId, Value};
 
@@ -12,6 +12,8 @@ use super::unchecked::{excerpt, place};
 use crate::history::observation::{Call, Observation, Observations, Outcome};
 use crate::recording::Recording;
 use crate::texts::files as texts;
+
+const ZERO: &str = "0";
 
 /// What an error means if its text doesn't say. See [`crate::recording::Recording::set_errors`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,10 +40,14 @@ pub(crate) enum Question {
     Absence,
     /// Is a row that starts with `#` a comment?
     Comment,
+    /// Does an unfamiliar outcome say that an update had no effect?
+    NoEffect,
+    /// Is a 0 that no operation writes the initial value?
+    Initial,
 }
 
 impl Question {
-    const ALL: [Self; 7] = [
+    const ALL: [Self; 9] = [
         Self::Effect,
         Self::Failure,
         Self::Conflict,
@@ -49,6 +55,9 @@ impl Question {
         Self::Rejection,
         Self::Absence,
         Self::Comment,
+        Self::NoEffect,
+        // It comes last, because it changes how the history says “no value”.
+        Self::Initial,
     ];
 
     /// Whether the second reading only makes outcomes unknown, which keeps a linearizable history linearizable.
@@ -187,31 +196,15 @@ impl Guesses {
             _ if seen.operations[guess.operation.index()].outcome == Outcome::Pending => false,
             Question::Absence => !shows_absence && !errors.contains(&guess.text),
             Question::Failure => !labels.contains(&guess.text),
+            Question::NoEffect => seen.operations[guess.operation.index()].call.is_update(),
             _ => true,
         });
     }
 
     /// Finds the texts that reads return and no operation writes, and that may be messages rather than values.
     pub(super) fn add_messages(&mut self, seen: &Observations) {
-        let mut is_written = vec![false; seen.values.len()];
-        let mut built = BTreeSet::new();
-        for operation in &seen.operations {
-            if let Some(Some(value)) = operation.call.writes() {
-                is_written[value.0 as usize] = true;
-            } else if matches!(operation.call, Call::Append(_)) {
-                built.insert(operation.key);
-            }
-        }
-        let unwritten = |operation: &Observation| match operation.outcome {
-            Outcome::Read(Some(value))
-                if !is_written[value.0 as usize] && !built.contains(&operation.key) =>
-            {
-                Some(seen.text(Some(value))).filter(|text| !words::is_number(text))
-            }
-            _ => None,
-        };
-        let reads: Vec<(&Observation, &str)> =
-            seen.operations.iter().filter_map(|read| Some((read, unwritten(read)?))).collect();
+        let mut reads = unwritten_reads(seen, |call| matches!(call, Call::Append(_)));
+        reads.retain(|(_, text)| !words::is_number(text));
         let is_error = |text: &str| words::mentions_error(&letters(text));
         let marker = reads.iter().find(|(_, text)| !is_error(text));
         let marker = marker.filter(|_| !shows_absence(seen));
@@ -228,9 +221,35 @@ impl Guesses {
         }
     }
 
-    /// Forgets the reads that turned out to return the initial value.
-    pub(super) fn begin_with(&mut self, initial: &str) {
+    /// Forgets the reads that turned out to return the initial value. If none was given, finds the reads that may.
+    pub(super) fn begin_with(&mut self, initial: &str, seen: &Observations) {
         self.all.retain(|guess| guess.place.is_some() || guess.text != initial);
+        if !initial.is_empty() || seen.first.is_some() {
+            return;
+        }
+        let mut reads = unwritten_reads(seen, Call::builds);
+        reads.retain(|(_, text)| words::is_number(text));
+        if reads.is_empty() {
+            return;
+        }
+        let mut first_writes = BTreeMap::new();
+        for write in seen.operations.iter().filter(|one| one.call.is_update() && one.outcome == Outcome::Done)
+        {
+            let first = first_writes.entry(write.key).or_insert(write.returned);
+            *first = write.returned.min(*first);
+        }
+        let is_early = |read: &Observation| {
+            seen.untimed || first_writes.get(&read.key).is_none_or(|&end| end > Some(read.invoked))
+        };
+        if reads.iter().all(|&(read, other)| other == ZERO && is_early(read)) {
+            self.all.extend(reads.iter().map(|(read, _)| Guess {
+                question: Question::Initial,
+                operation: read.id,
+                text: ZERO.to_owned(),
+                place: None,
+                column: String::new(),
+            }));
+        }
     }
 
     /// The history under the second reading of its times, and why a result may depend on that.
@@ -260,7 +279,10 @@ impl Guesses {
         let operations = self.of(question).map(|guess| guess.operation);
         match question {
             Question::Absence => set_absent(seen, operations),
-            Question::Rejection | Question::Comment => set_outcome(seen, operations, Outcome::Refused),
+            Question::Initial => seen.begin_with(ZERO),
+            Question::Rejection | Question::Comment | Question::NoEffect => {
+                set_outcome(seen, operations, Outcome::Refused);
+            }
             Question::Effect | Question::Failure | Question::Conflict | Question::Flag => {
                 set_outcome(seen, operations, Outcome::Unknown);
             }
@@ -282,6 +304,8 @@ impl Guesses {
             Question::Flag | Question::Rejection => texts::depends_on_flag(which, &first.column),
             Question::Absence => texts::depends_on_absence(which, text.replace('\'', r"'\''")),
             Question::Comment => texts::depends_on_comment(which),
+            Question::NoEffect => texts::depends_on_outcome(which),
+            Question::Initial => texts::DEPENDS_ON_INITIAL.to_owned(),
         }
     }
 
@@ -291,7 +315,7 @@ impl Guesses {
             ErrorMeaning::Failed => Outcome::Refused,
         };
         let answered = self.all.extract_if(.., |guess| match guess.question {
-            Question::Effect | Question::Failure => true,
+            Question::Effect | Question::Failure | Question::NoEffect => true,
             // The error of an operation that is recorded as successful can't show that it had no effect.
             Question::Conflict => meaning == ErrorMeaning::Unknown,
             _ => false,
@@ -303,18 +327,41 @@ impl Guesses {
         let mut reads = BTreeSet::new();
         if !text.is_empty() && text != "none" {
             let is_read = |guess: &&Guess| seen.operations[guess.operation.index()].call == Call::Read;
-            let unclear = self.all.iter().filter(is_read).filter(|guess| guess.question != Question::Comment);
+            let unclear = self
+                .all
+                .iter()
+                .filter(is_read)
+                .filter(|guess| !matches!(guess.question, Question::Comment | Question::Initial));
             reads.extend(unclear.filter(|guess| guess.text.contains(text)).map(|guess| guess.operation));
             let returns_it = |read: &&Observation| matches!(read.outcome, Outcome::Read(value) if seen.text(value) == text);
             reads.extend(seen.operations.iter().filter(returns_it).map(|read| read.id));
         }
         self.all.retain(|guess| match guess.question {
             Question::Absence => false,
-            Question::Failure | Question::Conflict => !reads.contains(&guess.operation),
+            Question::Failure | Question::Conflict | Question::Initial => !reads.contains(&guess.operation),
             _ => true,
         });
         set_absent(seen, reads.into_iter());
     }
+}
+
+/// The reads that return a value that no operation writes, each with its text. Keys with a call that `builds` are left out.
+fn unwritten_reads(seen: &Observations, builds: fn(Call) -> bool) -> Vec<(&Observation, &str)> {
+    let (mut is_written, mut built) = (vec![false; seen.values.len()], BTreeSet::new());
+    for operation in &seen.operations {
+        if let Some(Some(value)) = operation.call.writes() {
+            is_written[value.0 as usize] = true;
+        } else if builds(operation.call) {
+            built.insert(operation.key);
+        }
+    }
+    let reads = seen.operations.iter().filter_map(|read| match read.outcome {
+        Outcome::Read(Some(value)) if !is_written[value.0 as usize] && !built.contains(&read.key) => {
+            Some((read, seen.text(Some(value))))
+        }
+        _ => None,
+    });
+    reads.collect()
 }
 
 /// Whether the file has a recognised way to say that a read found nothing.

@@ -25,6 +25,8 @@ pub(super) struct Timing {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Scale {
     Dates,
+    /// Dates without a time zone.
+    LocalDates,
     Nanoseconds,
     Unitless,
     Untimed,
@@ -34,6 +36,7 @@ impl Scale {
     pub(super) fn words(self) -> &'static str {
         match self {
             Self::Dates => texts::DATES,
+            Self::LocalDates => texts::LOCAL_DATES,
             Self::Nanoseconds => texts::TIMES_WITH_UNIT,
             Self::Unitless => texts::TIMES_WITHOUT_UNIT,
             Self::Untimed => texts::UNTIMED,

@@ -16,15 +16,17 @@
 //! - The key may be given in three ways ([`keys`]). Without one, the history has a single key.
 //! - `:index` is the event's number and `:time` is its time in nanoseconds, if every event has them. A value
 //!   of -1 means that there is none, and so does an index that is the same in all events. Other harnesses may
-//!   use [another unit](super::time_unit).
+//!   use [another unit](super::time_unit). The index orders the events, or else the time, or else the lines ([`timestamps`]).
 //! - `:final? true` marks a final read, as in Maelstrom's tests.
 //! - `:session` is Netsplit's extension, and says that a process continues another one's session. It is
 //!   needed because a Jepsen process ends after an `:info`, and never has two operations open.
 //!
-//! The events of the `:nemesis` are skipped. Letter case doesn't matter in the names of fields, types and functions.
+//! The events of the `:nemesis` are skipped, and so are markers that have neither a process nor an operation.
+//! Letter case doesn't matter in the names of fields, types and functions.
 
 mod abandoned;
 mod keys;
+mod timestamps;
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -34,6 +36,9 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, Value};
 use netsplit_sim::time::{Span, Time};
 
+pub(super) use self::timestamps::Timestamps;
+use super::decimal::PARTS;
+use super::instants::{self, Interval, Unit};
 use super::log::Log;
 use super::table::names;
 use super::unchecked::Doubt;
@@ -109,7 +114,11 @@ impl Function {
 
 impl<'a> Event<'a> {
     /// Parses the event that a map describes. Returns `None` if it isn't a client's event.
-    pub(super) fn of(line: usize, mut fields: BTreeMap<Edn<'a>, Edn<'a>>) -> Result<Option<Self>, Problem> {
+    pub(super) fn of(
+        line: usize,
+        mut fields: BTreeMap<Edn<'a>, Edn<'a>>,
+        timestamps: &mut Timestamps,
+    ) -> Result<Option<Self>, Problem> {
         let problem = |field, expected: &str| Problem { line, field, expected: expected.to_owned() };
         let expected = |field, expected| Err(problem(field, expected));
         if fields.keys().any(|name| matches!(name, Edn::Key(name) if has_capitals(name))) {
@@ -126,6 +135,13 @@ impl<'a> Event<'a> {
         if is_transaction(&name, &value) {
             return expected("", texts::NO_TRANSACTIONS);
         }
+        let kind = take("type");
+        let kind = word(&kind);
+        let is_marker = || Function::of(&name).is_none() && !["invoke", "ok", "fail"].contains(&&*kind);
+        if process == Edn::Nil && is_marker() && !fields.values().any(suggests_operation) {
+            return Ok(None);
+        }
+        let mut take = |name: &'static str| fields.remove(&Edn::key(name)).unwrap_or(Edn::Nil);
         let process = match &process {
             Edn::Int(process) => *process,
             // Skipping a client's operation could change the result.
@@ -133,7 +149,7 @@ impl<'a> Event<'a> {
             Edn::Str(number) if let Ok(process) = number.parse() => process,
             _ => return expected("process", texts::CLIENT_OR_NAME),
         };
-        let kind = match &*word(&take("type")) {
+        let kind = match &*kind {
             "invoke" => Kind::Invoke,
             "ok" => Kind::Ok,
             "fail" => Kind::Fail,
@@ -173,6 +189,7 @@ impl<'a> Event<'a> {
             found_another: word(&take("error")) == ANOTHER_VALUE,
             is_final: take("final?") == Edn::Bool(true),
         };
+        timestamps.check(&event, &fields)?;
         match (kind, f) {
             (Kind::Ok, Function::Add) => {
                 if let Some(sum) = fields.iter().find_map(|(name, value)| sum(&word(name), value)) {
@@ -189,6 +206,14 @@ impl<'a> Event<'a> {
             _ => {}
         }
         Ok(Some(event))
+    }
+}
+
+/// Whether a field of an entry without a process shows that the entry is an operation in another form.
+fn suggests_operation(value: &Edn<'_>) -> bool {
+    match inner(value) {
+        Edn::Map(fields) => fields.values().any(|value| Function::of(&word(value)).is_some()),
+        value => Function::of(&word(value)).is_some(),
     }
 }
 
@@ -260,10 +285,18 @@ pub(super) fn append<'a>(
     Ok(())
 }
 
-/// Builds the history from the events that [`append`] has collected.
-pub(super) fn history_by_time(mut events: Vec<Event<'_>>) -> Result<Recording, Problem> {
+/// Builds the history from events that all have a time, and no index.
+pub(super) fn history_by_time(mut events: Vec<Event<'_>>, only_key: &str) -> Result<Recording, Problem> {
     events.put_in_order_by_key(|event| event.time);
-    history("", events, ONLY_KEY)
+    let mut seen = history("", events, only_key)?;
+    // Events with the same time must not be ordered by their lines or their files.
+    let fixed = |time: Time| i128::from(time.0) * PARTS;
+    let operations = seen.observations.operations.iter();
+    let intervals: Vec<Interval> =
+        operations.map(|one| (fixed(one.invoked_at), one.returned.map(|_| fixed(one.returned_at)))).collect();
+    instants::number_events(&mut seen.observations, &intervals, Unit::Ignored);
+    (seen.ties, _) = instants::put_in_order(&mut seen.observations, &mut seen.guesses);
+    Ok(seen)
 }
 
 /// Builds the history from a text's events. `only_key` is the name to use for an unnamed key.
@@ -272,6 +305,12 @@ pub(super) fn history(text: &str, mut events: Vec<Event<'_>>, only_key: &str) ->
     // An index that never changes was never set.
     if events.len() > 1 && events.iter().all(|event| event.index == events[0].index) {
         events.iter_mut().for_each(|event| event.index = None);
+    }
+    if events.iter().all(|event| event.index.is_none())
+        && let Err(problem) = timestamps::check_times(&events)
+    {
+        let has_times = events.iter().all(|event| event.time.is_some());
+        return if has_times { history_by_time(events, only_key) } else { Err(problem) };
     }
     if events.iter().all(|event| event.index.is_some()) && !events.is_sorted_by_key(|event| event.index) {
         events.put_in_order_by_key(|event| event.index);
@@ -403,7 +442,7 @@ impl Reader {
                 self.answer(event.key, &event.value)?
             }
             Kind::Ok => {
-                self.note_sum(call, event);
+                self.note_result(call, event);
                 Outcome::Done
             }
             Kind::Fail if matches!(call, Call::Cas { .. }) && event.found_another => Outcome::NotSwapped,
@@ -416,15 +455,23 @@ impl Reader {
         Ok(())
     }
 
-    /// A return normally repeats the amount of an addition, so only another number is a sum.
-    fn note_sum(&mut self, call: Call, event: &Event<'_>) {
-        let Call::Add(amount) = call else { return };
+    /// A return normally repeats its call's argument, so only another value is a result, such as a sum or the previous value.
+    fn note_result(&mut self, call: Call, event: &Event<'_>) {
+        let builder = &mut self.log.builder;
         let value = keys::pair(&event.value).map_or(&event.value, |(_, value)| inner(value));
-        if let Edn::Int(sum) = value
-            && (*sum != amount || event.is_sum)
-        {
-            self.log.builder.update_returned(call, &sum.to_string());
-        }
+        let result = match (call, value) {
+            (Call::Add(amount), Edn::Int(sum)) if *sum != amount || event.is_sum => sum.to_string(),
+            (Call::Write(written), Edn::Int(number))
+                if builder.observations.text(written).parse() != Ok(*number) =>
+            {
+                number.to_string()
+            }
+            (Call::Write(written), Edn::Str(text)) if builder.observations.text(written) != text => {
+                text.to_string()
+            }
+            _ => return,
+        };
+        builder.update_returned(call, &result);
     }
 
     fn call(&mut self, event: &Event<'_>) -> Result<Call, Problem> {

@@ -9,11 +9,13 @@ use std::collections::BTreeMap;
 use clojure_reader::edn::Edn;
 use serde_json::{Map, Value as Json};
 
-use super::jepsen::{self, Event};
+use super::jepsen::{self, Event, Timestamps};
 use super::{items, limits};
 use crate::formats::jsonl::Problem;
 use crate::recording::Recording;
 use crate::texts::files as texts;
+
+const MARKER_LINES: usize = 20;
 
 /// Parses the object at the start of a text, and returns it with the rest of the text.
 pub(crate) fn object(line: usize, text: &str) -> Result<(Map<String, Json>, &str), Problem> {
@@ -103,8 +105,13 @@ fn first_object(text: &str) -> Option<Map<String, Json>> {
         .then(|| parse(item).or_else(|| parse(&without_trailing_commas(limits::entry(item)))))?
 }
 
-/// Whether the first object is an event: a call or a return, and not a whole operation.
-pub(super) fn is_event(text: &str) -> bool {
+/// Whether a text has events, which are calls and returns, and not whole operations. Markers may come before the first.
+pub(super) fn has_events(text: &str) -> bool {
+    let is_call = |line: &str| line.contains("\"invoke\"") && line.contains("\"process\"") && is_event(line);
+    is_event(text) || limits::entry(text).lines().take(MARKER_LINES).skip(1).any(is_call)
+}
+
+fn is_event(text: &str) -> bool {
     first_object(text).is_some_and(|object| {
         let field =
             |name| object.iter().find(|(other, _)| other.eq_ignore_ascii_case(name)).map(|(_, it)| it);
@@ -135,11 +142,11 @@ pub(super) fn read(text: &str) -> Result<Recording, Problem> {
 }
 
 pub(super) fn events(text: &str) -> Result<Vec<Event<'static>>, Problem> {
-    let mut events = Vec::new();
+    let (mut events, mut timestamps) = (Vec::new(), Timestamps::default());
     items::each(text, |line, rest| {
         let (object, after) = object(line, rest)?;
         let fields = object.into_iter().map(|(name, value)| (Edn::Key(name.into()), edn(value)));
-        jepsen::push(&mut events, Event::of(line, fields.collect())?)?;
+        jepsen::push(&mut events, Event::of(line, fields.collect(), &mut timestamps)?)?;
         Ok(after)
     })?;
     Ok(events)

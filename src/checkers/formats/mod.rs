@@ -179,7 +179,7 @@ pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Recording), Pro
 /// The steps that need the whole history, from however many files.
 fn complete(seen: &mut Recording, format: Format, initial: &str) {
     set_initial_value(&mut seen.observations, format, initial);
-    seen.guesses.begin_with(initial);
+    seen.guesses.begin_with(initial, &seen.observations);
     seen.guesses.other_times_mut().into_iter().for_each(|other| complete(other, format, initial));
     let are_jepsens = matches!(format, Format::JepsenEdn | Format::JepsenJson | Format::PorcupineKv);
     seen.times = time_unit::BareTimes::infer(&mut seen.observations, are_jepsens);
@@ -265,8 +265,9 @@ pub fn detect(text: &str) -> Option<Format> {
     let text = &*tidy(text);
     let begin = items::skip(text);
     let first = begin.lines().next().unwrap_or_default();
-    // A log may begin with anything, but a text that begins with a bracket is unlikely to be one.
-    let looked_at = if begin.starts_with(['{', '[', '(', '#']) { 100 } else { usize::MAX };
+    // A log may begin with anything, but a text that begins with a bracket or a table's header is unlikely to be one.
+    let looked_at =
+        if begin.starts_with(['{', '[', '(', '#']) || table::has_header(text) { 100 } else { usize::MAX };
     if console::is_line(first) || text.lines().take(looked_at).any(console::is_event) {
         return Some(Format::PorcupineEtcd);
     }
@@ -275,10 +276,14 @@ pub fn detect(text: &str) -> Option<Format> {
     match item.chars().next() {
         None => Some(Format::JsonLines),
         Some('{') if items::skip(&item[1..]).starts_with('"') => {
-            Some(if json::is_event(item) { Format::JepsenJson } else { Format::JsonLines })
+            Some(if json::has_events(item) { Format::JepsenJson } else { Format::JsonLines })
         }
         Some('{') if kv::is_line(first) => Some(Format::PorcupineKv),
         Some('#') if textbook::is_textbook(text) => Some(Format::Textbook),
+        // A table may begin with a comment, such as the line `#TYPE` of PowerShell.
+        Some('#') if table::has_header(text) || !first.contains(['{', '[']) && table::is_table(text) => {
+            Some(Format::Table)
+        }
         Some('{' | '#') => Some(Format::JepsenEdn),
         Some(_) if is_listed => Some(Format::JepsenEdn),
         Some(_) if !table::has_header(text) && textbook::is_textbook(text) => Some(Format::Textbook),

@@ -7,10 +7,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fmt;
 
-use netsplit_sim::time::Time;
-
-use super::decimal::PARTS;
-use super::instants::{self, Interval, Scale, Timing, Unit};
+use super::instants::{Scale, Timing};
 use super::jsonl::{self, BYTES_LIMIT};
 use super::table::{self, Columns, Fields, objects};
 use super::{Builder, Format, Problem, Reading, absent, edn, guesses, jepsen, json, limits, textbook};
@@ -219,19 +216,8 @@ fn of_events(files: &[File<'_>]) -> Result<Recording, FileProblem> {
         starts.push(lines);
         lines += file.text.lines().count();
     }
-    let mut seen = jepsen::history_by_time(all).map_err(|problem| {
+    jepsen::history_by_time(all, jepsen::ONLY_KEY).map_err(|problem| {
         let file = starts.iter().rposition(|&start| start < problem.line).unwrap_or_default();
         in_file(files[file].name)(Problem { line: problem.line - starts[file], ..problem })
-    })?;
-    // Events with the same time must not be ordered by the order of their files.
-    let fixed = |time: Time| i128::from(time.0) * PARTS;
-    let intervals: Vec<Interval> = seen
-        .observations
-        .operations
-        .iter()
-        .map(|one| (fixed(one.invoked_at), one.returned.map(|_| fixed(one.returned_at))))
-        .collect();
-    instants::number_events(&mut seen.observations, &intervals, Unit::Ignored);
-    (seen.ties, _) = instants::put_in_order(&mut seen.observations, &mut seen.guesses);
-    Ok(seen)
+    })
 }

@@ -25,7 +25,7 @@ mod phases;
 mod rows;
 mod separators;
 mod survey;
-mod times;
+pub(super) mod times;
 pub(super) mod words;
 
 use std::cell::OnceCell;
@@ -163,8 +163,8 @@ pub(super) fn add(builder: &mut Builder, text: &str, columns: Columns) -> Result
         }
         ignored.add(&table.columns, &row);
         builder.line = row.line;
-        if let Some(cell) = row.cells.iter().find(|cell| is_error(cell)) {
-            return builder.expected("", texts::spreadsheet_error(cell));
+        if let Some(damage) = damage(&table.columns, &row) {
+            return builder.expected("", damage);
         }
         if let Some(entry) = open.add(&table.columns, row)? {
             table.operation(builder, &entry)?;
@@ -188,6 +188,17 @@ pub(super) fn add(builder: &mut Builder, text: &str, columns: Columns) -> Result
     Ok(Timing { scale: Clock::scale(table.clock), intervals: table.intervals })
 }
 
+/// What was expected instead, if a row was damaged when it was saved.
+fn damage(columns: &Columns, row: &Row<'_>) -> Option<String> {
+    if let Some(damage) = row.damage {
+        Some(damage.to_owned())
+    } else if row.cells.len() < columns.width() && !entries::is_fault(columns, row) {
+        Some(texts::short_row(columns.width(), row.cells.len()))
+    } else {
+        row.cells.iter().find(|cell| is_error(cell)).map(texts::spreadsheet_error)
+    }
+}
+
 struct Table<'t> {
     text: &'t str,
     columns: Columns,
@@ -208,18 +219,19 @@ impl Table<'_> {
     fn times(&mut self, builder: &mut Builder, entry: &Entry<'_>) -> Result<Interval, Problem> {
         let first = self.columns.first_time().unwrap_or(Column::Start);
         let start = self.columns.cell(entry.call(), first);
-        let clock = *self.clock.get_or_insert_with(|| Clock::of(start, self.columns.unit(first)));
+        let clock =
+            *self.clock.get_or_insert_with(|| Clock::of(start, self.columns.unit(first), entry.call().line));
         let mut instant = |field, line, text: &str| {
             builder.line = line;
             let clock = if field == "end" { clock.in_unit(self.end_unit) } else { clock };
             let plain = match clock {
-                Clock::Dates => None,
+                Clock::Dates { .. } => None,
                 Clock::Numbers(_) => self.separators.remove(builder, &self.columns, field, text)?,
             };
             match clock.instant(plain.as_deref().unwrap_or(text)) {
                 Some(instant) => Ok(instant),
                 None if text.contains("E+") => builder.expected(field, texts::rounded(text)),
-                None => builder.expected(field, texts::and_found(clock.expected(), text)),
+                None => builder.expected(field, clock.expected(text)),
             }
         };
         let called = instant(if first == Column::Start { "start" } else { "end" }, entry.call().line, start)?;
@@ -433,7 +445,7 @@ impl Table<'_> {
         }
         let call = self.call(builder, row)?;
         let outcome = self.outcome(builder, call, entry, ended.is_some())?;
-        let client = name(if has_client { cell(Column::Client) } else { &builder.file });
+        let client = if has_client { name(cell(Column::Client)) } else { unnamed_client(builder) };
         let key = match cell(Column::Key) {
             "" => super::jepsen::ONLY_KEY,
             key => key,
@@ -457,6 +469,14 @@ fn is_error(cell: &str) -> bool {
     let word = cell.strip_prefix('#').unwrap_or_default();
     let is_part = |byte: u8| byte.is_ascii_uppercase() || matches!(byte, b'/' | b'0');
     word == "N/A" || word.strip_suffix(['!', '?']).is_some_and(|word| word.bytes().all(is_part))
+}
+
+/// Without a client column, each of several files is one client. In a single file, each operation is.
+fn unnamed_client(builder: &Builder) -> Name {
+    match &*builder.file {
+        "" => Name::Text(texts::client_number(builder.observations.operations.len() + 1)),
+        file => name(file),
+    }
 }
 
 fn name(cell: &str) -> Name {

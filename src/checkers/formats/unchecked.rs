@@ -8,6 +8,8 @@ use super::table::words::{self, Status};
 use crate::history::observation::Call;
 use crate::texts::files as texts;
 
+const SAMPLE_RESULTS: usize = 100;
+
 /// A part of a file that could also be read in another way, so a note says how it was read.
 #[derive(Clone, Copy)]
 pub(super) enum Doubt {
@@ -46,6 +48,8 @@ impl Occurrences {
 pub(super) struct Unchecked {
     sum: Option<String>,
     other: Option<String>,
+    /// The first different results of writes.
+    write_results: BTreeSet<String>,
     doubts: [Option<Occurrences>; 6],
     /// The responses to writes that were taken as outcomes, such as `pending`. A later line may write one.
     pub(super) outcomes: BTreeSet<String>,
@@ -76,11 +80,15 @@ impl Builder {
 
     /// Why the history can't be shown to satisfy a model, if it can't.
     pub(super) fn unproven(&self) -> Option<&'static str> {
-        let Unchecked { sum, doubts, outcomes, .. } = &self.unchecked;
+        let Unchecked { sum, doubts, outcomes, write_results, .. } = &self.unchecked;
         let is_unclear =
             doubts[Doubt::CasResponse as usize].is_some() || outcomes.iter().any(|text| self.has_word(text));
+        // A write may also return a revision, which says nothing about the values.
+        let values = self.observations.values.iter().filter(|value| write_results.contains(*value));
         if sum.is_some() {
             Some(texts::UNCHECKED_SUMS)
+        } else if !write_results.is_empty() && 2 * values.count() >= write_results.len() {
+            Some(texts::UNCHECKED_PREVIOUS_VALUES)
         } else {
             is_unclear.then_some(texts::UNCLEAR_OUTCOMES)
         }
@@ -105,12 +113,15 @@ impl Builder {
         let place = || place(&self.file, self.line);
         if matches!(call, Call::Add(_)) && words::is_number(result) {
             self.unchecked.sum.get_or_insert_with(|| texts::sums_ignored(result, place()));
-        } else if self.unchecked.other.is_none()
+        } else if self.unchecked.write_results.len() < SAMPLE_RESULTS
             && call.writes().is_none_or(|written| self.observations.text(written) != result)
             && words::status(&letters(result)) != Some(Status::Succeeded)
             && !words::is_blank(result)
         {
-            self.unchecked.other = Some(texts::results_ignored(excerpt(result), place()));
+            self.unchecked.other.get_or_insert_with(|| texts::results_ignored(excerpt(result), place()));
+            if matches!(call, Call::Write(Some(_))) {
+                self.unchecked.write_results.insert(result.to_owned());
+            }
         }
     }
 }

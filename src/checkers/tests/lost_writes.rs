@@ -229,7 +229,7 @@ fn the_read_that_was_called_last_decides_and_every_final_read_of_a_text_counts()
             vec![
                 a.clone(),
                 update("append", r#""b""#, 4, "true"),
-                read(1, just_a, [6, 7], false),
+                read(1, just_a, [6, 7], true),
                 read(2, just_a, [2, 9], false),
             ],
             "broken",

@@ -19,6 +19,9 @@ texts! {
     UNCHECKED_SUMS = "No violation was found, but the sums that additions returned aren't checked, and they could \
         show one. To check them, record each addition as a cas from the old sum to the new one, and either \
         drop the sums or add an outcome column";
+    UNCHECKED_PREVIOUS_VALUES = "No violation was found, but writes seem to return the previous value, which isn't \
+        checked and could show one. To check it, record each write as a cas from the previous value to the new one. \
+        Otherwise, leave those results out";
     UNCLEAR_OUTCOMES = "No violation was found, but some responses don't say whether their update succeeded, and \
         that could hide one. Add an outcome column that says `ok` or `failed`";
     starting_with(count, text) = "{count} in all, starting with `{text}`";
@@ -29,6 +32,10 @@ texts! {
     depends_on_failure(which) = "The result depends on operations that aren't recorded as failed, but have a text that \
         may be an error ({which}). If it is an error, pass `--errors unknown` or record their outcome as unknown. \
         If the text is in a column of its own and means nothing, pass `--columns result=none`";
+    depends_on_outcome(which) = "The result depends on updates with an unfamiliar outcome ({which}). If they had no \
+        effect, pass `--errors failed`, and if they may have, `--errors unknown`. If they succeeded, record them as `ok`";
+    DEPENDS_ON_INITIAL = "The result depends on the initial value, because the first reads return 0, which no operation \
+        writes. If every key starts at 0, pass `--initial 0`. If keys start without a value, pass `--initial nil`";
     depends_on_conflict(which, column) = "The result depends on operations that are recorded as successful, but have an \
         error ({which}). If the error counts, pass `--errors unknown`. If it is from an earlier attempt, pass \
         `--columns result={column}`";
@@ -140,6 +147,8 @@ texts! {
     EDN_AFTER_CALL = "a value in EDN after the name of the call";
     KEY_AND_VALUE = "[key value], as in its call";
     sorted_events(least) = "a number, {least} or more: events are sorted by it";
+    events_in_order(name, line) = "events in the order in which they happened, but `{name}` is earlier here than in line \
+        {line}. Sort the events by it, or give every event a whole number as its `time`";
     another_process(process, line) = "another process, because the outcome of process {process}’s call in line {line} is unknown";
     overlapping_events(line) = "a return for this process's latest call, but this one may belong to its call in line \
         {line}. Give calls that overlap different process numbers";
@@ -218,8 +227,15 @@ texts! {
     and_found(expected, found) = "{expected}, and found `{found}`";
     spreadsheet_error(cell) = "a value, and found `{cell}`, which is a spreadsheet error";
     rounded(cell) = "a value, and found `{cell}`: a spreadsheet has rounded it, so store this column as text";
-    DATE = "a date such as 2026-12-14T09:30:00.100Z, as in the rows above";
-    NUMBER_OR_DATE = "a number, or a date in every row, such as 2026-12-14T09:30:00.100Z";
+    DATE = "a valid date such as 2026-12-14T09:30:00.100Z, as in the rows above";
+    NUMBER_OR_DATE = "a number, or a valid date in every row, such as 2026-12-14T09:30:00.100Z";
+    with_zone(line) = "a date with a time zone, as in line {line}";
+    without_zone(line) = "a date without a time zone, as in line {line}";
+    short_row(expected, found) = "{expected} cells, as in the header, but this row has {found}. If the file was cut off, \
+        delete the row. Otherwise, add separators for its empty cells";
+    ONE_ROW = "one operation, but a quoted cell here has lines that look like other rows. Remove the stray quotes";
+    CLOSING_QUOTE = "a closing quote in the last cell. If the file was cut off, delete the row";
+    client_number(number) = "client {number}";
     ambiguous_time(cell, thousands, decimal) = "an unambiguous time, but `{cell}` could mean {thousands} or {decimal}. Remove the thousands \
         separators from the times, or write `{cell}0` here if these are decimals";
     mixed_marks(mark, cell) = "the same number format in every row, but the `{mark}` in `{cell}` doesn't mean what it was taken to mean \
@@ -289,7 +305,8 @@ texts! {
     ONE_KEY_IN_ALL_FILES = "No operation names a key, so all files are taken to use the same key";
     QUOTED_NUMBERS = "A number in a table is treated as different from the same number in quotes in JSON, \
         and these files have both";
-    DATES = "times that are dates";
+    DATES = "dates with a time zone";
+    LOCAL_DATES = "dates without a time zone";
     TIMES_WITH_UNIT = "times with a unit";
     TIMES_WITHOUT_UNIT = "times without a unit";
     UNTIMED = "no times";

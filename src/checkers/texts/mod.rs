@@ -252,8 +252,8 @@ texts! {
     whichever_counted(sentence) = "{sentence}, whichever additions with an unknown outcome took effect";
     not_seen_since(sentence) = "{sentence}; no client has seen it since";
     rest_not_seen(sentence) = "{sentence}; no client has seen the rest since";
-    one_more_lost(sentence) = "{sentence}, and one more is lost too";
-    more_lost(sentence, more) = "{sentence}, and {more} more are lost too";
+    one_more_lost(sentence) = "{sentence}, and one more is missing too";
+    more_lost(sentence, more) = "{sentence}, and {more} more are missing too";
 
     // Writes that were made together.
     half_refused(writer, done, refused) = "{writer} wrote two keys together, but only one write was applied: its {done} took effect, and its {refused} was refused";

@@ -1,7 +1,7 @@
 //! The results of a comparison, and their export as CSV.
 
+use netsplit_files::csv::line;
 use netsplit_scenario::Session;
-use netsplit_scenario::format::csv::line;
 use netsplit_scenario::metrics::meters::{Reading, Window};
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::protocol::{Needs, Promise};

@@ -318,34 +318,28 @@ impl Results {
     /// The results as CSV. There is a row for each cell and metric, with the confidence interval and the
     /// theoretical prediction.
     pub fn csv(&self, sweep: &Sweep) -> String {
-        let mut text: String =
-            sweep.parameters.iter().map(|parameter| format!("{},", parameter.id)).collect();
-        text.push_str("measure,seeds,mean,low_95,high_95,least,most,formula\n");
+        let line = |cells: Vec<String>| netsplit_files::csv::record(cells, ',') + "\n";
+        let ids = sweep.parameters.iter().map(|parameter| parameter.id.to_string());
+        let titles = ["measure", "seeds", "mean", "low_95", "high_95", "least", "most", "formula"];
+        let mut text = line(ids.chain(titles.map(str::to_owned)).collect());
         for cell in 0..self.cells {
-            let values: Vec<f64> = sweep.values(cell);
-            let parameters: String = sweep
-                .parameters
-                .iter()
-                .zip(&values)
-                .map(|(parameter, value)| format!("{},", parameter.value_text(*value)))
-                .collect();
             for (index, measure) in sweep.plan.measures.iter().enumerate() {
-                let theory = sweep.theory(cell, index).map(|prediction| prediction.value.to_string());
-                let theory = theory.unwrap_or_default();
-                let row = match self.summary(cell, index) {
-                    None => "0,,,,,".to_owned(),
-                    Some(summary) => {
-                        let ends = match summary.half_width {
-                            None => ",".to_owned(),
-                            Some(_) => format!("{},{}", summary.interval().0, summary.interval().1),
-                        };
-                        format!(
-                            "{},{},{ends},{},{}",
-                            summary.count, summary.mean, summary.least, summary.most
-                        )
-                    }
-                };
-                text.push_str(&format!("{parameters}{measure},{row},{theory}\n"));
+                let summary = self.summary(cell, index);
+                let summary = summary.as_ref();
+                let interval = summary.filter(|one| one.half_width.is_some()).map(|one| one.interval());
+                let numbers = [
+                    summary.map(|one| one.mean),
+                    interval.map(|ends| ends.0),
+                    interval.map(|ends| ends.1),
+                    summary.map(|one| one.least),
+                    summary.map(|one| one.most),
+                    sweep.theory(cell, index).map(|prediction| prediction.value),
+                ];
+                let values = sweep.parameters.iter().zip(sweep.values(cell));
+                let mut cells: Vec<String> = values.map(|(one, value)| one.value_text(value)).collect();
+                cells.extend([measure.to_string(), summary.map_or(0, |one| one.count).to_string()]);
+                cells.extend(numbers.map(|number| number.map(|it| it.to_string()).unwrap_or_default()));
+                text += &line(cells);
             }
         }
         text

@@ -8,7 +8,7 @@ use netsplit_gradebook::files::{self, Slice, is_clutter};
 use web_sys::{Blob, File, HtmlInputElement};
 
 use super::texts;
-use crate::widgets::files::all_of;
+use crate::widgets::files::{all_of, decode};
 use crate::widgets::prelude::*;
 
 pub(super) fn chooser(name: &'static str, words: &'static str, is_folder: bool, handle: &Handle) -> Html {
@@ -33,9 +33,8 @@ pub(crate) fn read(handle: &Handle, files: Vec<File>) {
                 Reflect::get(&file, &"webkitRelativePath".into()).ok().and_then(|path| path.as_string());
             let name = path.filter(|path| !path.is_empty()).unwrap_or_else(|| file.name());
             if !is_clutter(&name) {
-                all.extend(
-                    files::read(&name, file.size() as u64, async |range| slice(&file, range).await).await,
-                );
+                let source = async |range| slice(&file, range).await;
+                all.extend(files::read(&name, file.size() as u64, source, decode).await);
             }
         }
         handle.act(move |lab, _| lab.open_submissions(&all));

@@ -484,12 +484,8 @@ pub(crate) fn fetch(path: &str, done: Callback<Option<String>>) {
         // Some hosts respond to a missing file with a page of their own; the digest check detects that.
         let answer = answer.await.ok().and_then(|answer| answer.dyn_into::<web_sys::Response>().ok());
         match answer.filter(web_sys::Response::ok).and_then(|answer| answer.text().ok()) {
-            Some(text) => await_text(text, done),
+            Some(text) => done.emit(text.await.ok().and_then(|text| text.as_string())),
             None => done.emit(None),
         }
     });
-}
-
-pub(crate) fn await_text(text: Promise, done: Callback<Option<String>>) {
-    spawn_local(async move { done.emit(text.await.ok().and_then(|text| text.as_string())) });
 }

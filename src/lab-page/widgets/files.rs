@@ -1,10 +1,11 @@
 //! Choosing a file, and reading it as text.
 
+use js_sys::Uint8Array;
 use js_sys::futures::spawn_local;
-use web_sys::{File, FileList, HtmlInputElement};
+use netsplit_files::text::{Decoded, encoding};
+use web_sys::{File, FileList, HtmlInputElement, TextDecoder, TextDecoderOptions};
 
 use super::texts;
-use crate::browser::platform::await_text;
 use crate::widgets::prelude::*;
 
 pub(crate) fn file(
@@ -41,9 +42,9 @@ pub(crate) fn read_all(files: Vec<File>, done: Callback<Result<Vec<(String, Stri
     spawn_local(async move {
         let mut all = Vec::new();
         for file in files {
-            match file.text().await.ok().and_then(|text| text.as_string()) {
-                Some(text) => all.push((file.name(), text)),
-                None => return done.emit(Err(texts::unreadable(file.name()))),
+            match text_of(&file).await {
+                Ok(text) => all.push((file.name(), text)),
+                Err(why) => return done.emit(Err(why)),
             }
         }
         done.emit(Ok(all));
@@ -66,8 +67,24 @@ pub(crate) fn read(
         let why = texts::too_large(&name, most_bytes >> 20);
         return handle.act(move |lab, side| take(lab, side, &name, Err(why.clone())));
     }
-    let done = handle.on(move |lab, side, text: Option<String>| {
-        take(lab, side, &name, text.ok_or_else(|| texts::unreadable(&name)));
-    });
-    await_text(file.text(), done);
+    let (file, done) = (file.clone(), handle.on(move |lab, side, text| take(lab, side, &name, text)));
+    spawn_local(async move { done.emit(text_of(&file).await) });
+}
+
+async fn text_of(file: &File) -> Result<String, String> {
+    let buffer = file.array_buffer().await.map_err(|_| texts::unreadable(file.name()))?;
+    decode(&Uint8Array::new(&buffer).to_vec()).exact().map_err(|why| texts::garbled(file.name(), why))
+}
+
+/// The same as [`netsplit_files::text::decode`], but the browser already has the decoders.
+pub(crate) fn decode(bytes: &[u8]) -> Decoded {
+    let decoded = |is_strict| {
+        let options = TextDecoderOptions::new();
+        options.set_fatal(is_strict);
+        TextDecoder::new_with_label_and_options(encoding(bytes), &options)?.decode_with_u8_array(bytes)
+    };
+    match decoded(true) {
+        Ok(text) => Decoded { text, had_errors: false },
+        Err(_) => Decoded { text: decoded(false).unwrap_or_default(), had_errors: true },
+    }
 }

@@ -28,6 +28,7 @@ texts! {
     COPY = "Copy";
     too_large(file, megabytes) = "{file} is too large: the limit is {megabytes} MB";
     unreadable(file) = "{file}: the browser can’t read this file";
+    garbled(file, why) = "{file} can’t be read: {why}";
     place_of(place, all) = "{place} of {all}";
     STOP = "Stop";
     WHAT_TO_SHOW = "Data to show";

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::worker::{Report, Task};
 use netsplit_experiments::literature::{Effort, Figure, HEADINGS, Heading};
-use netsplit_scenario::format::csv;
+use netsplit_files::csv;
 
 use super::texts;
 use crate::page::effect::Effect;
@@ -65,8 +65,10 @@ impl Evidence {
         for group in HEADINGS {
             for figure in self.figures.get(group.id).into_iter().flatten() {
                 let Figure { what, measured, published, within, .. } = figure;
-                let (what, difference) = (csv::quoted(what), figure.difference());
-                text.push_str(&format!("{},{what},{measured},{published},{difference},{within}\n", group.id));
+                let numbers =
+                    [*measured, *published, figure.difference(), *within].map(|one| one.to_string());
+                let cells = [group.id, what].into_iter().chain(numbers.iter().map(String::as_str));
+                text += &(csv::record(cells, ',') + "\n");
             }
         }
         out.push(Effect::Save { name: "netsplit-figures.csv".to_owned(), text });

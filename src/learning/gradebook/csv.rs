@@ -1,72 +1,28 @@
-//! Splits and writes CSV (RFC 4180). Unlike a general CSV reader, this one never lets a stray quote swallow the rows after it,
-//! because each of those rows is a student.
+//! The rows of a class's table, and files that are safe for spreadsheets and importers.
 
-use netsplit_scenario::format::csv::quoted;
+use std::borrow::Cow;
 
-pub(crate) const SEPARATORS: [char; 3] = [',', ';', '\t'];
+use netsplit_files::csv;
+pub(crate) use netsplit_files::csv::SEPARATORS;
+
 /// A spreadsheet evaluates a cell that begins with one of these (OWASP, “CSV Injection”).
 const FORMULA: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
 
+/// A [`csv::Record`] whose cells the class can keep.
 pub(crate) struct Record<'t> {
-    /// The line on which it begins, from 1.
     pub(crate) line: usize,
-    /// As it is in the file. A quoted cell may span several lines.
     pub(crate) text: &'t str,
     pub(crate) cells: Vec<String>,
+    pub(crate) may_join_rows: bool,
 }
 
-/// Splits at any of the separators.
-pub(crate) fn records<'t>(text: &'t str, separators: &'t [char]) -> impl Iterator<Item = Record<'t>> {
-    let end = if text.contains('\n') { '\n' } else { '\r' };
-    let (mut rest, mut next_line) = (text.trim_start_matches('\u{feff}'), 1);
-    std::iter::from_fn(move || {
-        let (mut length, mut cells) = (0, Vec::new());
-        loop {
-            let cell = &rest[length..];
-            let indent = cell.len() - cell.trim_start_matches(' ').len();
-            let quoted = quoted_length(&cell[indent..], separators);
-            let skipped = quoted.map_or(0, |quoted| indent + quoted);
-            let stop = cell[skipped..].find(|c| c == end || separators.contains(&c)).map(|at| skipped + at);
-            cells.push(match quoted {
-                Some(_) => cell[indent + 1..skipped - 1].replace("\"\"", "\""),
-                None => cell[..stop.unwrap_or(cell.len())].trim().to_owned(),
-            });
-            length += stop.map_or(cell.len(), |stop| stop + 1);
-            if stop.is_none_or(|stop| cell[stop..].starts_with(end)) {
-                break;
-            }
-        }
-        let (text, after) = rest.split_at(length);
-        let line = next_line;
-        (rest, next_line) = (after, line + text.matches(end).count());
-        (!text.is_empty()).then_some(Record { line, text, cells })
+pub(crate) fn records(text: &str, separator: char) -> impl Iterator<Item = Record<'_>> {
+    csv::records(text, separator).map(move |record| Record {
+        may_join_rows: record.may_join_rows(separator),
+        line: record.line,
+        text: record.text,
+        cells: record.cells.into_iter().map(Cow::into_owned).collect(),
     })
-}
-
-/// The length of the quoted cell that a text begins with. `None` for a stray quote.
-fn quoted_length(text: &str, separators: &[char]) -> Option<usize> {
-    let mut rest = text.strip_prefix('"')?;
-    loop {
-        rest = rest.split_once('"')?.1;
-        match rest.strip_prefix('"') {
-            Some(after) => rest = after,
-            None => break,
-        }
-    }
-    let after = rest.trim_start_matches(' ');
-    let ends_cell = after.is_empty() || after.starts_with(separators) || after.starts_with(['\r', '\n']);
-    ends_cell.then_some(text.len() - rest.len())
-}
-
-pub(crate) fn line<'c>(cells: impl IntoIterator<Item = &'c str>, separator: char) -> String {
-    let quote = |cell: &str| {
-        if cell.contains(SEPARATORS) || cell.contains(['"', '\r', '\n']) || cell != cell.trim() {
-            quoted(cell)
-        } else {
-            cell.to_owned()
-        }
-    };
-    cells.into_iter().map(quote).collect::<Vec<_>>().join(separator.encode_utf8(&mut [0; 4])) + "\r\n"
 }
 
 /// A file for spreadsheets and importers. Excel reads it as UTF-8 only if it has a byte order mark.
@@ -83,8 +39,7 @@ pub(crate) fn file(
         let guarded = |(column, cell): (usize, &String)| {
             without_escapes(&if is_verbatim(row, column) { cell.clone() } else { without_formulas(cell) })
         };
-        let cells: Vec<String> = cells.iter().enumerate().map(guarded).collect();
-        text += &line(cells.iter().map(String::as_str), separator);
+        text += &(csv::record(cells.iter().enumerate().map(guarded), separator) + "\r\n");
     }
     text
 }

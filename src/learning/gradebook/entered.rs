@@ -107,7 +107,7 @@ fn entered_grade<'s>(book: &'s Gradebook<'_>, student: &'s Student) -> Option<&'
 fn reconcile_comment(entered: &str, row: &mut Row) {
     let opening = |status: Status| format!("Netsplit: {}.", status.words());
     // Moodle shows it as HTML, and a student chooses the names of sites.
-    let details = row.details.replace('&', "&amp;").replace('<', "&lt;");
+    let details = html_escape::encode_text_minimal(&row.details);
     let comment = csv::without_escapes(&csv::without_formulas(&format!("{} {details}", opening(row.status))));
     // The lecturer may have added to a comment that is still right.
     let is_outdated = Status::ALL.into_iter().any(|status| entered.starts_with(&opening(status)))

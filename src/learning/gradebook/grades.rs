@@ -186,6 +186,9 @@ impl<'a> Gradebook<'a> {
         if let Some(status) = own_row.and_then(|(table, cells)| table.unfinished(cells)) {
             row.remark(&texts::unfinished(status));
         }
+        if self.class.rows(student).any(|(table, cells)| table.is_short(cells)) {
+            row.remark(texts::ROW_IS_SHORT);
+        }
         let names = self.names(student, marks);
         if names.len() > 1 {
             row.remark(&texts::several_names(names.join(", ")));

@@ -3,9 +3,9 @@
 //! A student who forgot the token must not vanish from the results, so every row or line without one is reported.
 
 use crate::assignment::token::{BEGINS, Token, WHY};
+use netsplit_files::csv::{Record, SEPARATORS, records};
 use netsplit_sim::collections::sorting::InOrder;
 
-use crate::csv::{Record, SEPARATORS, records};
 use crate::texts;
 use crate::unwrapping::has_token;
 
@@ -27,7 +27,9 @@ impl Submissions {
         let (mut has_header, mut has_begun) = (false, false);
         // How many colons the latest token still lacks. Mail programs wrap long tokens.
         let mut colons = 0;
-        for Record { line, text: row, .. } in records(text, &SEPARATORS) {
+        // Only with the right separator does a quoted answer of several lines count as one row.
+        let separator = SEPARATORS.into_iter().min_by_key(|&one| records(text, one).count()).unwrap_or(',');
+        for Record { line, text: row, .. } in records(text, separator) {
             if let Some(lacking) = lacking_colons(row) {
                 (colons, has_begun) = (lacking, true);
             } else if colons > 0 && is_rest_of_token(row) {

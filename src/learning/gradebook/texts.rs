@@ -18,6 +18,8 @@ texts! {
     damaged_token(line, text) = "line {line} has a damaged token, so it was not graded: “{text}”";
     lines_without_token(count, line, text) = "{count} lines have text but no token, so check them for missed submissions. The first is line {line}: “{text}”";
     repeated_token(name) = "the token of {name} appears more than once, but was counted once. Check whether two students submitted it.";
+    rows_may_be_joined(line) = "a quoted cell that begins in line {line} has lines that look like rows. If they are other students, remove the quotes around them.";
+    ROW_IS_SHORT = "This row has fewer cells than the header, so check whether the file was cut off.";
     row_number(line) = "Row {line}";
 }
 

@@ -1,4 +1,6 @@
 //! Parses and matches the CSS selectors that Netsplit's pictures use.
+//!
+//! `simplecss` knows neither `:is()`, `:not()` nor `:root`, on which the pictures' sheets and themes rely.
 
 use roxmltree::Node;
 

@@ -1,5 +1,6 @@
 //! Writes a document's elements, each with its style as attributes.
 
+use html_escape::encode_double_quoted_attribute as escaped;
 use roxmltree::{Document, Node};
 
 use crate::sheet::Sheet;
@@ -82,8 +83,4 @@ impl Writer<'_> {
     fn attribute(&mut self, name: &str, value: &str) {
         self.out += &format!(" {name}=\"{}\"", escaped(value));
     }
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }

@@ -2,6 +2,5 @@
 
 pub fn escaped(text: &str) -> String {
     // XML can't express most control characters.
-    let text = text.replace(char::is_control, " ").replace('&', "&amp;");
-    text.replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    html_escape::encode_double_quoted_attribute(&text.replace(char::is_control, " ")).into_owned()
 }

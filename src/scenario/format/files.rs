@@ -28,6 +28,11 @@ pub fn with_file_name<T>(file: &str, read: Result<T, Vec<Problem>>) -> Result<T,
     })
 }
 
+pub fn read_text(path: &Path) -> Result<String, Vec<Problem>> {
+    let bytes = std::fs::read(path).map_err(|error| vec![Problem::general(error.to_string())])?;
+    netsplit_files::text::decode(&bytes).exact().map_err(|why| vec![Problem::general(why)])
+}
+
 /// Reads every file with this ending, in the order of their names.
 pub fn read_folder<T>(
     folder: &Path,
@@ -43,8 +48,7 @@ pub fn read_folder<T>(
     let (mut files, mut problems) = (Vec::new(), Vec::new());
     for path in &paths {
         let file = path.file_name().unwrap_or_default().to_string_lossy();
-        let text = std::fs::read_to_string(path).map_err(unreadable);
-        match with_file_name(&file, text.and_then(|text| read(&file, &text))) {
+        match with_file_name(&file, read_text(path).and_then(|text| read(&file, &text))) {
             Ok(read) => files.push(read),
             Err(mut found) => problems.append(&mut found),
         }

@@ -1,6 +1,5 @@
 //! Reads and writes scenario files, and the document tree that scene files are read from too.
 
-pub mod csv;
 pub mod fields;
 pub mod files;
 pub mod plain;

@@ -10,6 +10,7 @@
 pub mod packing;
 
 use netsplit_sim::time::{Span, Time};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 use crate::format::fields::{Reader, span};
 use crate::format::tree::{Table, Tree, Value};
@@ -128,27 +129,13 @@ pub fn payload(link: &str) -> String {
 
 /// Everything but letters, digits and `-_.` as codes (RFC 3986).
 pub fn percent_encoded(text: &str) -> String {
-    let one = |byte: u8| match byte {
-        b'-' | b'_' | b'.' => char::from(byte).to_string(),
-        byte if byte.is_ascii_alphanumeric() => char::from(byte).to_string(),
-        byte => format!("%{byte:02X}"),
-    };
-    text.bytes().map(one).collect()
+    const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
+    utf8_percent_encode(text, ENCODED).collect()
 }
 
 /// Replaces codes such as `%23` by their characters, and leaves everything else as it is.
 pub fn percent_decoded(text: &str) -> String {
-    let mut parts = text.split('%');
-    let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
-    for part in parts {
-        // A number may have a sign, a code may not.
-        let digits = part.get(..2).filter(|digits| !digits.starts_with('+'));
-        match digits.and_then(|digits| u8::from_str_radix(digits, 16).ok()) {
-            Some(code) => bytes.extend([&[code], &part.as_bytes()[2..]].concat()),
-            None => bytes.extend([b"%", part.as_bytes()].concat()),
-        }
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
+    percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
 
 fn whole(message: impl Into<String>) -> Vec<Problem> {

@@ -1,8 +1,8 @@
 //! Exports metrics, operations and writes as comma-separated values (RFC 4180).
 
+use netsplit_files::csv::line;
 use netsplit_sim::time::Time;
 
-use crate::format::csv::line;
 use crate::metrics::{Metrics, PointOutcome};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -87,17 +87,5 @@ struct Table(String);
 impl Table {
     fn row(&mut self, fields: impl IntoIterator<Item = impl AsRef<str>>) {
         self.0.push_str(&line(fields));
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn fields_with_commas_and_quotes_are_quoted() {
-        let mut table = Table::default();
-        table.row(["a", "b,c", "d \"e\"", ""]);
-        assert_eq!(table.0, "a,\"b,c\",\"d \"\"e\"\"\",\r\n");
     }
 }

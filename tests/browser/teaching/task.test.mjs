@@ -143,7 +143,7 @@ test('an assignment goes from the Teach page to a Canvas gradebook for eighty st
   await page.getByText('It’s solvable:').waitFor();
 
   const file = join(mkdtempSync(join(tmpdir(), 'netsplit-')), 'quiz.csv');
-  writeFileSync(file, text, 'latin1');
+  writeFileSync(file, `\ufeff${text}`, 'utf16le');
   await startGrading(page, link);
   await control(page, 'answers-file').setInputFiles(file);
   await control(page, 'export-recognised').getByText('recognised a Canvas export').waitFor();

@@ -5,7 +5,7 @@ use super::letters;
 use super::names::{self, USUAL};
 use super::rows::Row;
 use super::survey::Extras;
-use super::times::{Clock, unit_of};
+use super::times::{is_date, unit_of};
 use crate::formats::jsonl::Problem;
 use crate::texts::files as texts;
 
@@ -162,6 +162,7 @@ impl Columns {
                 Some(column) => {
                     (self.places[column], self.mapped[column], self.mapped_units[column]) =
                         (place, true, unit);
+                    self.needed[column] &= place.is_some() || column != Column::Client as usize;
                 }
                 None => self.mapped_phase = Some(place),
             }
@@ -190,6 +191,11 @@ impl Columns {
         }
     }
 
+    /// The number of columns, without those at the end that have no name.
+    pub(super) fn width(&self) -> usize {
+        self.offered.iter().rposition(|name| !name.is_empty()).map_or(0, |last| last + 1)
+    }
+
     pub(super) fn is_mapped(&self, column: Column) -> bool {
         self.mapped[column as usize]
     }
@@ -204,9 +210,9 @@ impl Columns {
         self.needed[column as usize] = is_needed;
     }
 
-    /// Makes the client optional if it is certain that no column has it, or if the user said so.
+    /// Makes the client optional if it is certain that no column has it.
     pub(in crate::formats) fn allow_no_client(&mut self, is_certain: bool) {
-        self.require(Column::Client, !is_certain && !self.is_mapped(Column::Client));
+        self.needed[Column::Client as usize] &= !is_certain;
     }
 
     /// The names of the JSON fields that could each be the column with this [name](Sought::name), as a list in
@@ -226,7 +232,7 @@ impl Columns {
         let is_named = |place: usize| names::INSTANTS.contains(&&*plain(&self.offered[place]).0);
         // A single number is more likely a row number.
         self.unused().any(is_named)
-            || cells().any(|cell| Clock::of(cell, None) == Clock::Dates)
+            || cells().any(|cell| is_date(cell))
             || cells().filter(|cell| cell.starts_with(|c: char| c.is_ascii_digit())).count() > 1
     }
 

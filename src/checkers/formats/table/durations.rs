@@ -40,7 +40,7 @@ impl Durations {
             |unit: &i128| u128::try_from(first / PARTS * unit / SECOND).is_ok_and(|at| RECENT.contains(&at));
         let since_1970 = UNITS.map(|(unit, _)| unit).into_iter().find(is_recent);
         let (tick, written) = match clock {
-            Clock::Dates => (Some(1), Some(MILLISECOND)),
+            Clock::Dates { .. } => (Some(1), Some(MILLISECOND)),
             Clock::Numbers(None) => (since_1970, since_1970),
             Clock::Numbers(unit) => (Some(1), unit),
         };

@@ -32,6 +32,12 @@ impl<'t> Entry<'t> {
     }
 }
 
+/// Jepsen logs its faults among the operations.
+pub(super) fn is_fault(columns: &Columns, row: &Row<'_>) -> bool {
+    columns.cell(row, Column::Client).trim_start_matches(':').eq_ignore_ascii_case("nemesis")
+        && words::operation(&letters(columns.cell(row, Column::Op))).is_none()
+}
+
 fn expected<T>(line: usize, expected: String) -> Result<T, Problem> {
     Err(Problem { line, field: "", expected })
 }
@@ -61,14 +67,10 @@ impl<'t> OpenCalls<'t> {
     /// Returns the operation that this row completes, or that it shows to have no return.
     pub(super) fn add(&mut self, columns: &Columns, row: Row<'t>) -> Result<Option<Entry<'t>>, Problem> {
         let Some(phases) = &columns.extras.phases else { return Ok(Some(Entry::Whole(row))) };
-        let client = columns.cell(&row, Column::Client);
-        // Jepsen logs its faults among the operations.
-        if client.trim_start_matches(':').eq_ignore_ascii_case("nemesis")
-            && words::operation(&letters(columns.cell(&row, Column::Op))).is_none()
-        {
+        if is_fault(columns, &row) {
             return Ok(None);
         }
-        let caller = (name(client), name(row.cell(columns.extras.request)));
+        let caller = (name(columns.cell(&row, Column::Client)), name(row.cell(columns.extras.request)));
         match phases.of(columns, &row) {
             None => {
                 let found = texts::and_found(texts::PHASES, row.cell(Some(phases.place)));

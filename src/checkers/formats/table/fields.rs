@@ -181,7 +181,7 @@ impl Field {
             Column::Op => is_usual && !is_in_response && self.suffix != "id",
             Column::Value => is_usual && !is_in_response && is_bare,
             Column::Start | Column::End => {
-                let is_time = |text: Cow<'_, str>| Clock::of(&text, None).instant(&text).is_some();
+                let is_time = |text: Cow<'_, str>| Clock::of(&text, None, 0).instant(&text).is_some();
                 let is_message = is_bare && matches!(name, "request" | "response");
                 is_usual
                     && !is_message
@@ -218,7 +218,7 @@ impl Fields {
                 for (place, value) in &values {
                     cells[*place] = Cow::Owned(cell(value).into_owned());
                 }
-                self.sample.push(Row { line, cells, is_quoted: false });
+                self.sample.push(Row { line, cells, is_quoted: false, damage: None });
             }
             self.count(values);
             Ok(after)
@@ -334,7 +334,7 @@ impl Fields {
         let paths = self.all.iter().map(|field| field.path.clone()).collect();
         let mut columns = Columns::of_fields(paths, line, candidates, mapping)?;
         let samples = self.all.iter().map(|field| field.sample.as_ref().map(cell).unwrap_or_default());
-        let samples = Row { line, cells: samples.collect(), is_quoted: false };
+        let samples = Row { line, cells: samples.collect(), is_quoted: false, damage: None };
         columns.drop_needless_duration();
         let has_intervals =
             (columns.has(Column::End) || columns.has(Column::Duration)) && !columns.has_instants();

@@ -13,7 +13,7 @@ use super::fields::{Field, Fields, cell, error_text};
 use super::outcomes::{self, Recorded, Response};
 use super::times::Clock;
 use super::words::{self, Status};
-use super::{hints, letters, name, names};
+use super::{hints, letters, name, names, unnamed_client};
 use crate::formats::instants::{Interval, Timing};
 use crate::formats::jsonl::{Problem, Values};
 use crate::formats::{Builder, Name, items, jepsen, json};
@@ -110,7 +110,7 @@ impl Object<'_> {
             return Ok(None);
         }
         match self.required(builder, column)? {
-            Json::String(text) => Ok(Some(text.clone())),
+            Json::String(text) if column == Column::Key || !text.trim().is_empty() => Ok(Some(text.clone())),
             Json::Number(number) => Ok(Some(number.to_string())),
             _ => Err(self.problem(builder, column, texts::NUMBER_OR_NAME)),
         }
@@ -127,12 +127,13 @@ impl Object<'_> {
         let unit = |column| units[usize::from(column == Column::End)];
         let first = self.columns.first_time().unwrap_or(Column::Start);
         let start = cell(self.required(builder, first)?);
-        let clock = *clock.get_or_insert_with(|| Clock::of(&start, unit(first)));
+        let clock = *clock.get_or_insert_with(|| Clock::of(&start, unit(first), builder.line));
         let instant = |column, text: &str| {
             let clock = clock.in_unit(unit(column));
             // A comma could separate either decimals or thousands.
-            let instant = clock.instant(text).filter(|_| clock == Clock::Dates || !text.contains(','));
-            instant.ok_or_else(|| self.problem(builder, column, &texts::and_found(clock.expected(), text)))
+            let instant =
+                clock.instant(text).filter(|_| matches!(clock, Clock::Dates { .. }) || !text.contains(','));
+            instant.ok_or_else(|| self.problem(builder, column, &clock.expected(text)))
         };
         let called = instant(first, &start)?;
         if self.columns.has(Column::Duration) {
@@ -325,7 +326,8 @@ impl Object<'_> {
                 builder.update_returned(call, &cell(result));
             }
         }
-        let client = name(self.identifier(builder, Column::Client)?.as_deref().unwrap_or(&builder.file));
+        let client =
+            self.identifier(builder, Column::Client)?.map_or_else(|| unnamed_client(builder), |it| name(&it));
         let key = self.identifier(builder, Column::Key)?.unwrap_or_else(|| jepsen::ONLY_KEY.to_owned());
         let key = builder.key(Name::Text(key));
         let position = builder.observations.operations.len() as u64;

@@ -3,7 +3,7 @@
 use super::columns::{Column, Columns};
 use super::rows::Row;
 use super::words::{self, Status};
-use super::{hints, letters};
+use super::{hints, letters, names};
 use crate::formats::errors::{self, Meaning};
 use crate::formats::guesses::Question;
 use crate::formats::unchecked::Doubt;
@@ -46,6 +46,9 @@ pub(super) fn of_column(builder: &mut Builder, columns: &Columns, text: &str) ->
         }
         None if hints.has_successes => {
             builder.guess(Question::Failure, text);
+            if !names::SUCCESSES.contains(&&*letters(text)) {
+                builder.guess(Question::NoEffect, text);
+            }
             Some(Status::Succeeded)
         }
         status => status,

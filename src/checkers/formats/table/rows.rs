@@ -2,11 +2,13 @@
 
 use std::borrow::Cow;
 
+use netsplit_files::csv::{Record, SEPARATORS, records};
+
+use super::names::USUAL;
+use super::{HEADER_ROWS, letters};
 use crate::formats::full_width;
 use crate::formats::invisible::has_no_width;
-
-/// Enough cells for most rows, so that each needs only one allocation.
-const USUAL_WIDTH: usize = 12;
+use crate::texts::files as texts;
 
 /// A row that isn't empty.
 pub(super) struct Row<'t> {
@@ -15,6 +17,8 @@ pub(super) struct Row<'t> {
     pub(super) cells: Vec<Cow<'t, str>>,
     /// Whether the first cell is in quotes.
     pub(super) is_quoted: bool,
+    /// What was expected instead, if its quotes show that it is damaged.
+    pub(super) damage: Option<&'static str>,
 }
 
 impl Row<'_> {
@@ -33,72 +37,42 @@ pub(super) fn rows(text: &str) -> impl Iterator<Item = Row<'_>> {
 }
 
 pub(super) fn rows_and_comments(text: &str) -> impl Iterator<Item = Row<'_>> {
-    let all = Rows { rest: text, line: 1, separator: separator(text) };
+    split(text, separator(text))
+}
+
+fn split(text: &str, separator: char) -> impl Iterator<Item = Row<'_>> {
+    let all = records(text, separator).map(move |record| {
+        let joined = record.may_join_rows(separator).then_some(texts::ONE_ROW);
+        let damage = joined.or(record.ends_in_open_quote().then_some(texts::CLOSING_QUOTE));
+        let Record { line, text, mut cells } = record;
+        if !text.is_ascii() {
+            cells.iter_mut().for_each(normalise);
+        }
+        Row { line, cells, is_quoted: text.starts_with('"'), damage }
+    });
     all.filter(|row| row.cells.iter().any(|cell| !cell.is_empty()))
 }
 
-/// The column separator: whichever candidate is most frequent in the first lines.
+/// Removes what pasting or another keyboard has added to a cell.
+fn normalise(cell: &mut Cow<'_, str>) {
+    if cell.contains(has_no_width) {
+        *cell = cell.trim_matches(|c: char| c.is_whitespace() || has_no_width(c)).to_owned().into();
+    }
+    if let Some(numbers) = full_width::numbers(cell) {
+        *cell = numbers.into();
+    }
+}
+
+/// The separator that gives the best header. Under a wrong one, a header has no usual names, and its cells still contain the right one.
 pub(super) fn separator(text: &str) -> char {
-    let count = |separator: &char| {
-        text.lines().take(super::HEADER_ROWS).flat_map(str::chars).filter(|c| c == separator).count()
+    let is_usual = |cell: &str| USUAL.iter().any(|(_, _, names)| names.contains(&&*letters(cell)));
+    let as_header = |row: Row<'_>| {
+        let usual = row.cells.iter().filter(|cell| is_usual(cell)).count();
+        let is_split = row.cells.len() > 2 && !row.cells.iter().any(|cell| cell.contains(SEPARATORS));
+        (if usual > 1 { usual } else { 0 }, is_split, row.cells.len())
     };
-    [',', ';', '\t'].into_iter().max_by_key(count).unwrap_or(',')
-}
-
-struct Rows<'t> {
-    rest: &'t str,
-    line: usize,
-    separator: char,
-}
-
-impl<'t> Iterator for Rows<'t> {
-    type Item = Row<'t>;
-
-    fn next(&mut self) -> Option<Row<'t>> {
-        if self.rest.is_empty() {
-            return None;
-        }
-        let (line, mut cells) = (self.line, Vec::with_capacity(USUAL_WIDTH));
-        let is_quoted = self.rest.starts_with('"');
-        loop {
-            let cell = self.cell();
-            cells.push(full_width::numbers(&cell).map_or(cell, Cow::Owned));
-            let next = self.rest.chars().next();
-            self.rest = &self.rest[next.map_or(0, char::len_utf8)..];
-            if next != Some(self.separator) {
-                self.line += 1;
-                return Some(Row { line, cells, is_quoted });
-            }
-        }
-    }
-}
-
-impl<'t> Rows<'t> {
-    /// The next cell, without its quotes and the blanks around it.
-    fn cell(&mut self) -> Cow<'t, str> {
-        let is_end = |c: char| c == self.separator || c == '\n';
-        let quoted = self.rest.strip_prefix('"').and_then(|inside| {
-            // A quote inside a quoted cell is doubled.
-            let mut end = 0;
-            loop {
-                end += inside[end..].find('"')?;
-                if !inside[end + 1..].starts_with('"') {
-                    return Some((&inside[..end], &inside[end + 1..]));
-                }
-                end += 2;
-            }
-        });
-        let (cell, after) = match quoted {
-            Some((cell, after)) => (Cow::Owned(cell.replace("\"\"", "\"")), after),
-            None => (Cow::Borrowed(""), self.rest),
-        };
-        let (rest, after) = after.split_at(after.find(is_end).unwrap_or(after.len()));
-        self.line += cell.matches('\n').count();
-        self.rest = after;
-        if quoted.is_some() {
-            cell
-        } else {
-            Cow::Borrowed(rest.trim_matches(|c: char| c.is_whitespace() || has_no_width(c)))
-        }
-    }
+    let best = |&separator: &char| {
+        split(text, separator).filter(|row| !row.starts_with_hash()).take(HEADER_ROWS).map(as_header).max()
+    };
+    SEPARATORS.into_iter().rev().max_by_key(best).unwrap_or(',')
 }

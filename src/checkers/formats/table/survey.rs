@@ -10,7 +10,7 @@ use super::fields::Field;
 use super::hints::Hints;
 use super::phases::{Phases, Sample};
 use super::rows::Row;
-use super::times::Clock;
+use super::times::is_date;
 use super::{body, letters, names, outcomes, words};
 
 pub(in crate::formats) const SAMPLE_ROWS: usize = 1_000;
@@ -122,7 +122,7 @@ impl Survey<'_> {
 
     /// `response` and `return` may be the end time or the result.
     fn find_end(&mut self) {
-        let is_time = |cell: &str| Clock::of(cell, None) == Clock::Dates || words::is_number(cell);
+        let is_time = |cell: &str| is_date(cell) || words::is_number(cell);
         let result = self.columns.place(Column::End).filter(|&place| {
             let first = self.sample.first().map_or("", |row| row.cell(Some(place)));
             let is_pending = first.is_empty() && self.columns.has(Column::Start);

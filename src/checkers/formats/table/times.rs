@@ -1,6 +1,11 @@
 //! The times of a table: dates such as `2026-12-14T09:30:00.100Z`, or numbers of any unit.
 
-use crate::formats::decimal::{PARTS, digits, number};
+use time::format_description::BorrowedFormatItem;
+use time::macros::format_description;
+use time::parsing::Parsed;
+use time::{OffsetDateTime, PrimitiveDateTime};
+
+use crate::formats::decimal::{PARTS, number};
 use crate::formats::instants::Scale;
 use crate::texts::files as texts;
 
@@ -8,16 +13,17 @@ pub(super) const MILLISECOND: i128 = 1_000_000;
 pub(super) const SECOND: i128 = 1_000 * MILLISECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Clock {
-    Dates,
+pub(in crate::formats) enum Clock {
+    /// Dates like the one in this line. Those with a time zone can't be compared with those without.
+    Dates { has_zone: bool, line: usize },
     /// Numbers, with the length of their unit in nanoseconds where it is given.
     Numbers(Option<i128>),
 }
 
 impl Clock {
     /// The clock of a table whose first time is this one.
-    pub(super) fn of(first: &str, unit: Option<i128>) -> Self {
-        if date(first).is_some() { Self::Dates } else { Self::Numbers(unit) }
+    pub(in crate::formats) fn of(first: &str, unit: Option<i128>, line: usize) -> Self {
+        date(first).map_or(Self::Numbers(unit), |(_, has_zone)| Self::Dates { has_zone, line })
     }
 
     /// The clock for a column that may name another unit than the start column does.
@@ -31,7 +37,8 @@ impl Clock {
     /// The scale of a file with this clock, or without one.
     pub(super) fn scale(clock: Option<Self>) -> Scale {
         match clock {
-            Some(Self::Dates) => Scale::Dates,
+            Some(Self::Dates { has_zone: true, .. }) => Scale::Dates,
+            Some(Self::Dates { has_zone: false, .. }) => Scale::LocalDates,
             Some(Self::Numbers(Some(_))) => Scale::Nanoseconds,
             Some(Self::Numbers(None)) => Scale::Unitless,
             None => Scale::Untimed,
@@ -39,18 +46,22 @@ impl Clock {
     }
 
     /// A time as a fixed-point number of nanoseconds, or of the unknown unit.
-    pub(super) fn instant(self, text: &str) -> Option<i128> {
+    pub(in crate::formats) fn instant(self, text: &str) -> Option<i128> {
         match self {
-            Self::Dates => date(text),
+            Self::Dates { has_zone, .. } => date(text).filter(|date| date.1 == has_zone).map(|date| date.0),
             Self::Numbers(unit) => number(text)?.checked_mul(unit.unwrap_or(1)),
         }
     }
 
-    pub(super) fn expected(self) -> &'static str {
-        match self {
-            Self::Dates => texts::DATE,
-            Self::Numbers(_) => texts::NUMBER_OR_DATE,
-        }
+    /// What was expected instead of a text that isn't an [instant](Self::instant).
+    pub(super) fn expected(self, found: &str) -> String {
+        let expected = match self {
+            Self::Dates { has_zone: true, line } if is_date(found) => texts::with_zone(line),
+            Self::Dates { line, .. } if is_date(found) => texts::without_zone(line),
+            Self::Dates { .. } => texts::DATE.to_owned(),
+            Self::Numbers(_) => texts::NUMBER_OR_DATE.to_owned(),
+        };
+        texts::and_found(expected, found)
     }
 }
 
@@ -66,36 +77,32 @@ pub(super) fn unit_of(name: &str) -> Option<i128> {
     }
 }
 
-/// Parses a date and time, as nanoseconds since 1970 multiplied by [`PARTS`].
-fn date(text: &str) -> Option<i128> {
-    let (date, time) = text.split_once(['T', 't', ' '])?;
-    let date: Vec<i128> = date.split(['-', '/']).map(digits).collect::<Option<_>>()?;
-    let &[year @ 1000..=9999, month @ 1..=12, day @ 1..=31] = &date[..] else { return None };
-    let (time, ahead) = match time.find(['+', '-', 'Z', 'z']) {
-        None => (time, 0),
-        Some(zone) => (time[..zone].trim_end(), minutes_ahead(&time[zone..])?),
-    };
-    let mut time = time.splitn(3, ':');
-    let (hour, minute) = (digits(time.next()?)?, digits(time.next()?)?);
-    let seconds = time.next().map_or(Some(0), number)?;
-    if hour > 24 || minute > 59 || !(0..=60 * PARTS + PARTS).contains(&seconds) {
-        return None;
-    }
-    // Count years from March, so that the leap day is the last day of the year.
-    let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469;
-    let minutes = (days * 24 + hour) * 60 + minute - ahead;
-    Some((minutes * 60 * PARTS + seconds) * 1_000_000_000)
+/// ISO 8601, and what spreadsheets and loggers make of it.
+const DATE: &[BorrowedFormatItem<'_>] = format_description!(
+    version = 2,
+    "[year][first [-] [/]][month padding:none][first [-] [/]][day padding:none][first [T] [t] [ ]]\
+     [hour padding:none]:[minute padding:none][optional [:[second padding:none][optional [[first [.] [,]][subsecond]]]]]"
+);
+const OFFSET: &[BorrowedFormatItem<'_>] = format_description!(
+    version = 2,
+    "[offset_hour sign:mandatory][optional [[optional [:]][offset_minute]]]"
+);
+
+pub(super) fn is_date(text: &str) -> bool {
+    date(text).is_some()
 }
 
-/// The offset of a time zone such as `+01:00` from UTC.
-fn minutes_ahead(zone: &str) -> Option<i128> {
-    let hours: String = zone.chars().skip(1).filter(|c| *c != ':').collect();
-    let minutes = match hours.len() {
-        0 if zone.eq_ignore_ascii_case("z") => 0,
-        2 => digits(&hours)? * 60,
-        4 => digits(&hours)? / 100 * 60 + digits(&hours)? % 100,
+/// A date and time, as nanoseconds since 1970 multiplied by [`PARTS`], and whether it has a time zone.
+fn date(text: &str) -> Option<(i128, bool)> {
+    let mut parsed = Parsed::new();
+    let zone = parsed.parse_items(text.as_bytes(), DATE).ok()?.trim_ascii_start();
+    let instant = match zone {
+        b"" | b"Z" | b"z" => PrimitiveDateTime::try_from(parsed).ok()?.assume_utc(),
+        offset if parsed.parse_items(offset, OFFSET).ok()?.is_empty() => {
+            OffsetDateTime::try_from(parsed).ok()?
+        }
         _ => return None,
     };
-    Some(if zone.starts_with('-') { -minutes } else { minutes })
+    (instant.offset().whole_hours().abs() < 24)
+        .then(|| (instant.unix_timestamp_nanos() * PARTS, !zone.is_empty()))
 }

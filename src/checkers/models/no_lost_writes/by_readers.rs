@@ -1,6 +1,6 @@
 //! Finds lost updates to counters, sets and texts from the reads alone. A read should reflect every update
-//! that was acknowledged before it began, unless the update was undone. If all later reads miss it too, it is
-//! lost. So the read of such a key that was called last counts as final, even if it isn't marked.
+//! that was acknowledged before it began, unless the update was undone. If all later reads miss it too, and one
+//! of them is final, it is lost. Without a final read, it may only be late.
 
 use std::collections::BTreeMap;
 
@@ -237,6 +237,9 @@ impl Readers<'_> {
     }
 
     fn witness(&self, read: &Observation, operations: Vec<OpId>, sentence: String) -> Finding {
+        if !self.reads.iter().any(|last| last.is_final && last.invoked >= read.invoked) {
+            return Finding::Unclear(texts::needs_final_reads(texts::late_or_lost(sentence)));
+        }
         Finding::Lost(Witness::new(self.wording.observations, Some(read), operations, sentence))
     }
 

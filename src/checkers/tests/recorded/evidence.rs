@@ -195,16 +195,16 @@ fn calls_are_paired_with_their_returns() {
     assert!(untimed.untimed && untimed.operations.len() == 2);
     for (end, expected) in [
         ("", "holds"),
-        ("16,w2,timeout", "holds"),
-        ("16,w2,fail", "holds"),
-        ("21,w2,ok", "holds"),
-        ("16,w2,ok", "broken"),
+        ("16,w2,timeout,,,", "holds"),
+        ("16,w2,fail,,,", "holds"),
+        ("21,w2,ok,,,", "holds"),
+        ("16,w2,ok,,,", "broken"),
     ] {
         let text = format!("{EVENTS}15,w2,sent,set,door,shut\n{end}");
         assert_result(&text, expected);
         assert_eq!(opened(&text).operations.len(), 3);
     }
-    let overlapping = "ts,client,request_id,event,op,value,reply\n1,a,7,call,set,5\n2,a,8,call,get\n3,a,8,return,,,5\n4,a,7,return";
+    let overlapping = "ts,client,request_id,event,op,value,reply\n1,a,7,call,set,5,\n2,a,8,call,get,,\n3,a,8,return,,,5\n4,a,7,return,,,";
     assert_result(overlapping, "holds");
     assert_result(&overlapping.replace(",,,5", ",,,6"), "broken");
     assert_eq!(opened("client,op,value\na,set,sent\na,set,received").operations.len(), 2);
@@ -245,11 +245,11 @@ fn values_and_successes_are_not_taken_for_errors() {
 #[test]
 fn doubtful_responses_are_reported() {
     for (rows, expected, note) in [
-        ("set,1, set,2,pending get,,1", "holds", "1 in all, starting with `pending`"),
-        ("set,1, set,2,pending get,,1 set,pending,", "unknown", "`pending`"),
-        ("set,0, cas,1,1,0 cas,1,1,0 get,,1", "unknown", "2 in all, starting with `1`"),
-        ("set,0, cas,1,timeout,0 get,,1", "holds", "`timeout`"),
-        ("set,1,OK get,,ERR-no-leader get,,1", "unknown", "If those reads failed"),
+        ("set,1,, set,2,pending, get,,1,", "holds", "1 in all, starting with `pending`"),
+        ("set,1,, set,2,pending, get,,1, set,pending,,", "unknown", "`pending`"),
+        ("set,0,, cas,1,1,0 cas,1,1,0 get,,1,", "unknown", "2 in all, starting with `1`"),
+        ("set,0,, cas,1,timeout,0 get,,1,", "holds", "`timeout`"),
+        ("set,1,OK, get,,ERR-no-leader, get,,1,", "unknown", "If those reads failed"),
     ] {
         for text in both("op,value,out,old", rows) {
             assert_result(&text, expected);
@@ -270,7 +270,7 @@ fn doubtful_responses_are_reported() {
     }
     assert_noted("time,client,phase,op,value\n1,a,call,add,1\n2,a,return,add,1", "repeat the amount");
     assert_result(
-        "time,client,phase,op,value\n1,a,call,set,1\n2,a,ok\n3,a,call,cas,1 2\n4,a,return,cas,2",
+        "time,client,phase,op,value\n1,a,call,set,1\n2,a,ok,,\n3,a,call,cas,1 2\n4,a,return,cas,2",
         "unknown",
     );
 }
@@ -287,7 +287,7 @@ fn events_may_have_two_time_columns_or_a_nemesis() {
 #[test]
 fn overlapping_calls_of_one_client_need_times() {
     let text =
-        "client,request_id,phase,op,value\na,1,call,set,1\na,2,call,get,\na,2,return,get,1\na,1,return";
+        "client,request_id,phase,op,value\na,1,call,set,1\na,2,call,get,\na,2,return,get,1\na,1,return,,";
     assert!(refused(text).starts_with("line 3: expected a time column"));
     assert_eq!(opened(&text.replace("a,2", "b,2")).operations.len(), 2);
 }

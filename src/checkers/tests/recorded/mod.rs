@@ -6,6 +6,7 @@ mod final_reads;
 mod foreign;
 mod formats;
 mod harnesses;
+mod misreadings;
 mod outcomes;
 mod readings;
 mod recordings;

@@ -66,7 +66,7 @@ fn an_outcome_column_may_hold_a_servers_error() {
             assert_both(&table("status", ["200", error], seen), "", "holds");
         }
     }
-    assert_both(&table("status", ["OK", "WEDGED"], "8"), "", "holds");
+    assert_both(&table("status", ["OK", "WEDGED"], "8"), "", "unknown: `--errors failed`");
     assert_both(&table("status", ["OK", "WEDGED"], "7"), "", "unknown: `WEDGED`");
     assert!(refused(&table("status", ["red", "blue"], "7")).contains("field `result`"));
 }

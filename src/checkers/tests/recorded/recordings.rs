@@ -156,14 +156,23 @@ fn implied_models_are_not_checked_again() {
 
 #[test]
 fn what_was_acknowledged_and_is_missing_is_lost() {
-    let lost = |short: &str| says("no-lost-writes", &edn(short));
+    let lost = |short: &str| {
+        let mut seen = edn(short);
+        seen.operations
+            .last_mut()
+            .filter(|last| !last.call.is_update())
+            .into_iter()
+            .for_each(|last| last.is_final = true);
+        let verdict = (crate::models::no_lost_writes::CHECKER.check)(&Input::of(&seen), DEFAULT_BUDGET);
+        format!("{} {}", verdict.name(), verdict.sentence()).trim_end().to_owned()
+    };
     let set = "0 invoke add 1; 0 ok add 1; 0 invoke add 2; 0 ok add 2; 0 invoke add 3; 0 info add 3";
     assert_eq!(
         lost(&format!("{set}; 1 invoke read nil; 1 ok read #{{2}}")),
         "broken p1's read of x began 5 events after p0's insertion of 1 was acknowledged, and 1 was not in it; no client has seen it since"
     );
     let more = lost(&format!("{set}; 1 invoke read nil; 1 ok read #{{}}"));
-    assert!(more.ends_with("since, and one more is lost too"), "{more}");
+    assert!(more.ends_with("since, and one more is missing too"), "{more}");
     assert_eq!(lost(&format!("{set}; 1 invoke read nil; 1 ok read #{{1 2}}")), "holds");
     let late = format!("{set}; 1 invoke read nil; 1 ok read #{{2}}; 1 invoke read nil; 1 ok read #{{1 2}}");
     assert_eq!(lost(&late), "holds", "it was only late");

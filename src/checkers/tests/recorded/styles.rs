@@ -100,6 +100,12 @@ struct Style {
     /// What the unfamiliar error means, if there is one.
     meaning: Option<ErrorMeaning>,
     has_odd_missing: bool,
+    /// What precedes the operations: a table's comment, or a marker among events.
+    has_preamble: bool,
+    /// Whether a table quotes every cell, and has a column that is full of separators.
+    is_quoted: bool,
+    /// Whether Jepsen's events are listed client by client.
+    is_grouped: bool,
 }
 
 impl Style {
@@ -136,6 +142,9 @@ impl Style {
             errors: vec![End::CutOff, End::Refused],
             meaning: None,
             has_odd_missing: false,
+            has_preamble: random.one_in(4),
+            is_quoted: random.one_in(3),
+            is_grouped: random.one_in(2),
         };
         if layout == Layout::Jepsen {
             return style;
@@ -227,13 +236,34 @@ impl Style {
             line[self.error_name] = json(&row[7]);
             line.to_string()
         };
+        let cells = |(place, row): (usize, &Vec<String>)| {
+            if !self.is_quoted {
+                return row.join(self.separator);
+            }
+            let tags = if place == 0 { "tags".to_owned() } else { "1,2;3\t".repeat(20) + "4" };
+            row.iter()
+                .chain([&tags])
+                .map(|cell| format!("\"{cell}\""))
+                .collect::<Vec<_>>()
+                .join(self.separator)
+        };
         let lines: Vec<String> = match self.layout {
             Layout::Lines => rows.iter().map(line).collect(),
             Layout::Objects => rows.iter().map(object).collect(),
+            Layout::Jepsen if self.is_grouped => {
+                let events =
+                    |client| rows.chunks(2).zip(operations).filter(move |(_, one)| one.client == client);
+                (0..4).rev().flat_map(events).flat_map(|(pair, _)| pair.concat()).collect()
+            }
             Layout::Jepsen => rows.concat(),
-            _ => [names.to_vec()].iter().chain(&rows).map(|row| row.join(self.separator)).collect(),
+            _ => [names.to_vec()].iter().chain(&rows).enumerate().map(cells).collect(),
         };
-        lines.join("\n")
+        let preamble = match self.layout {
+            Layout::Rows | Layout::EventRows if self.has_preamble => "#TYPE System.Object\n",
+            Layout::Jepsen if self.has_preamble => "{:type :info :f :start-partition}\n",
+            _ => "",
+        };
+        preamble.to_owned() + &lines.join("\n")
     }
 }
 
@@ -298,5 +328,20 @@ fn the_same_records_give_the_same_results_in_a_table_in_json_and_in_json_lines()
         for (other, text) in &results[1..] {
             assert_eq!(&results[0].0, other, "seed {seed}:\n{}\n{text}", results[0].1);
         }
+    }
+}
+
+#[test]
+fn a_table_that_is_cut_off_before_its_last_cell_is_refused() {
+    for seed in 0..scaled(500) {
+        let random = &mut Numbers(seed);
+        let style = Style { layout: Layout::Rows, is_quoted: false, ..Style::new(random) };
+        let text = style.write(&operations(random, false, &[End::CutOff]));
+        // Without its operation, the row of a client such as `#1` would be a comment.
+        let (first, last) = (text.rfind('\n').unwrap() + 1, text.rfind(style.separator).unwrap());
+        let first = first + text[first..].find(style.separator).unwrap() + 6;
+        let cut = &text[..first + random.below((last - first) as u64) as usize];
+        let why = crate::formats::open(cut, Reading::default()).map(drop).expect_err(cut);
+        assert_eq!(why.line, cut.lines().count(), "seed {seed}: {why}");
     }
 }

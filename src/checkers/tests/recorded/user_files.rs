@@ -79,7 +79,7 @@ fn what_is_broadcast_is_in_a_set_and_what_is_shown_twice_is_named() {
     let seen = opened(&text);
     assert_eq!(judge("linearizable", &seen), Verdict::Holds);
     assert_eq!(seen.notes, ["Line 4 shows 5 twice; it was counted once"]);
-    assert_eq!(judge("no-lost-writes", &opened(&text.replace("[5 5]", "[]"))).name(), "broken");
+    assert_eq!(judge("no-lost-writes", &opened(&text.replace("[5 5]", "[]"))).name(), "unknown");
 }
 
 #[test]
@@ -187,7 +187,7 @@ fn tables_are_read_by_the_names_of_their_columns() {
     assert_eq!(judge("linearizable", &seen).name(), "broken");
     assert_eq!(
         refused(&TABLE.replace("2026-12-14T09:30:00.180Z", "14.12.2026 9:30")),
-        "line 5, field `start`: expected a date such as 2026-12-14T09:30:00.100Z, as in the rows above, and found `14.12.2026 9:30`"
+        "line 5, field `start`: expected a valid date such as 2026-12-14T09:30:00.100Z, as in the rows above, and found `14.12.2026 9:30`"
     );
     let unfamiliar = TABLE.replace(",timeout", ",perhaps").replace(",ok", ",fine");
     assert!(refused(&unfamiliar).contains("field `result`"));

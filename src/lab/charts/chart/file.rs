@@ -2,8 +2,8 @@
 
 use std::fmt::Write;
 
+use netsplit_files::csv::line;
 use netsplit_geometry::text_width;
-use netsplit_scenario::format::csv::line;
 use netsplit_texts::wrapped;
 
 use super::drawing::{Drawing, FONT_SIZE, Shape};

@@ -2,9 +2,9 @@
 
 use std::cmp::Reverse;
 
+use netsplit_files::csv::quoted;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::parts::settled;
-use netsplit_scenario::format::csv::quoted;
 use netsplit_scenario::link::decode_variant;
 use netsplit_scenario::model::ParameterValue;
 use netsplit_scenes::diagram::puzzle::Puzzle;

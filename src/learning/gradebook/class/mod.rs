@@ -191,7 +191,8 @@ impl Class {
         let address =
             rows.iter().find_map(|row| table.unknown_address(&row.cells)).map(texts::unknown_address);
         self.problems.extend(doubt.or(address.as_deref()).map(|problem| entry.about_file(problem)));
-        for Record { line, cells, .. } in rows {
+        for Record { line, cells, may_join_rows, .. } in rows {
+            self.problems.extend(may_join_rows.then(|| entry.about_file(&texts::rows_may_be_joined(line))));
             let tokens = self.add_tokens(table.responses(&cells).flat_map(unwrapping::tokens).collect());
             let (key, order) = (table.key(&cells), table.order(&cells));
             let typed = tokens.first().map(|token| self.tokens[*token].name.clone());

@@ -1,9 +1,8 @@
-//! Turns a file into texts. It may be text in any usual encoding, an office document, or a zip of these.
+//! Turns a file into texts. It may be text, an office document, or a zip of these.
 //!
 //! A class's zip is read one upload at a time, and each upload has its own limits, so one that is too large costs only its own
 //! student a grade.
 
-mod encoding;
 mod office;
 mod zip;
 
@@ -11,7 +10,10 @@ use std::ops::Range;
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 
-use crate::sites::{file_names, table};
+use netsplit_files::text::{self, Decode, Decoded, OTHER_ENCODING};
+
+use crate::sites::file_names::{self, Naming};
+use crate::sites::table;
 use crate::{texts, unwrapping};
 
 /// The most bytes that one upload may unpack to, with all the zips inside it.
@@ -37,15 +39,20 @@ pub type Slice = Result<Vec<u8>, String>;
 
 /// One document for a file, or one for each file in a zip. `source` reads a range of the file, so that a large zip is never
 /// in memory as a whole.
-pub async fn read(name: &str, length: u64, source: impl AsyncFn(Range<u64>) -> Slice) -> Vec<Document> {
+pub async fn read(
+    name: &str,
+    length: u64,
+    source: impl AsyncFn(Range<u64>) -> Slice,
+    decode: Decode,
+) -> Vec<Document> {
     let mut all = Vec::new();
-    match content(length, &source, &mut Budget::default()).await {
+    match content(length, &source, &mut Budget::default(), decode).await {
         Ok(Content::Text(text)) => all.push(document(name, Ok(text))),
         Err(why) => all.push(document(name, Err(why))),
         Ok(Content::Archive(entries)) => {
             for entry in entries {
-                let bytes = entry.read(&source).await;
-                add(&mut all, &format!("{name}/{}", entry.path), bytes, NESTING, &mut Budget::default());
+                let (name, bytes) = (format!("{name}/{}", entry.path), entry.read(&source).await);
+                add(&mut all, &name, bytes, NESTING, &mut Budget::default(), decode);
             }
         }
     }
@@ -54,12 +61,12 @@ pub async fn read(name: &str, length: u64, source: impl AsyncFn(Range<u64>) -> S
 
 /// Like [`read`], for a source that doesn't have to be awaited.
 pub fn read_blocking(name: &str, length: u64, source: impl Fn(Range<u64>) -> Slice) -> Vec<Document> {
-    finished(read(name, length, async |range| source(range)))
+    finished(read(name, length, async |range| source(range), text::decode))
 }
 
 /// Like [`read`], for a file that is in memory.
 pub fn documents(name: &str, bytes: &[u8]) -> Vec<Document> {
-    finished(read(name, bytes.len() as u64, in_memory(bytes)))
+    finished(read(name, bytes.len() as u64, in_memory(bytes), text::decode))
 }
 
 /// Whether an operating system or a program has added this file to a folder.
@@ -73,7 +80,7 @@ pub fn is_clutter(path: &str) -> bool {
 }
 
 enum Content {
-    Text(String),
+    Text(Decoded),
     Archive(Vec<zip::Entry>),
 }
 
@@ -101,33 +108,53 @@ async fn content(
     length: u64,
     source: &impl AsyncFn(Range<u64>) -> Slice,
     budget: &mut Budget,
+    decode: Decode,
 ) -> Result<Content, String> {
     if source(0..length.min(4)).await? != zip::SIGNATURE {
         if length > MOST_TEXT_BYTES {
             return Err(texts::too_large(MOST_TEXT_BYTES >> 20));
         }
-        let text = encoding::text(&source(0..length).await?);
-        return text.map(Content::Text).ok_or_else(|| texts::NOT_TEXT.to_owned());
+        let decoded = decode(&source(0..length).await?);
+        return if is_binary(&decoded.text) {
+            Err(texts::NOT_TEXT.to_owned())
+        } else {
+            Ok(Content::Text(decoded))
+        };
     }
-    let mut entries = zip::entries(length, source).await?;
+    let mut entries = zip::entries(length, source, decode).await?;
     if office::is_document(&entries) {
         entries.retain(|entry| office::PARTS.contains(&&*entry.path));
         budget.charge(&entries)?;
-        return office::text(&entries, source).await.map(Content::Text);
+        let text = office::text(&entries, source, decode).await?;
+        return Ok(Content::Text(Decoded { text, had_errors: false }));
     }
     entries.retain(|entry| !is_clutter(&entry.path));
     // A zip with nothing in it is still someone's submission.
-    Ok(if entries.is_empty() { Content::Text(String::new()) } else { Content::Archive(entries) })
+    Ok(if entries.is_empty() { Content::Text(decode(&[])) } else { Content::Archive(entries) })
+}
+
+/// A stray NUL doesn't make a file binary, but a tenth of a compressed file's bytes are other control characters.
+fn is_binary(text: &str) -> bool {
+    let is_control = |byte: &u8| (1..b' ').contains(byte) && !byte.is_ascii_whitespace();
+    let controls = || text.trim_end_matches(['\0', '\u{1a}']).bytes().filter(is_control).count();
+    text.starts_with("%PDF") || text.contains('\0') && controls() > text.len() / 100
 }
 
 /// Adds a file that was in a zip.
-fn add(all: &mut Vec<Document>, name: &str, bytes: Slice, nesting: usize, budget: &mut Budget) {
+fn add(
+    all: &mut Vec<Document>,
+    name: &str,
+    bytes: Slice,
+    nesting: usize,
+    budget: &mut Budget,
+    decode: Decode,
+) {
     let bytes = match bytes {
         Ok(bytes) => bytes,
         Err(why) => return all.push(document(name, Err(why))),
     };
     let source = in_memory(&bytes);
-    let text = match finished(content(bytes.len() as u64, &source, budget)) {
+    let text = match finished(content(bytes.len() as u64, &source, budget, decode)) {
         Ok(Content::Text(text)) => Ok(text),
         Err(why) => Err(why),
         Ok(Content::Archive(_)) if nesting == 0 => Err(texts::NESTED_TOO_DEEPLY.to_owned()),
@@ -136,7 +163,7 @@ fn add(all: &mut Vec<Document>, name: &str, bytes: Slice, nesting: usize, budget
             Ok(()) => {
                 for entry in entries {
                     let bytes = finished(entry.read(&source));
-                    add(all, &format!("{name}/{}", entry.path), bytes, nesting - 1, budget);
+                    add(all, &format!("{name}/{}", entry.path), bytes, nesting - 1, budget, decode);
                 }
                 return;
             }
@@ -146,7 +173,16 @@ fn add(all: &mut Vec<Document>, name: &str, bytes: Slice, nesting: usize, budget
 }
 
 /// Drops a long text that grading has no use for, such as a log, so that it doesn't fill the memory or the browser's storage.
-fn document(name: &str, text: Result<String, String>) -> Document {
+fn document(name: &str, text: Result<Decoded, String>) -> Document {
+    let text = text.and_then(|decoded| {
+        let text = decoded.text.trim_end_matches(['\0', '\u{1a}']).replace('\0', "");
+        // Tokens are ASCII, so a student's upload survives any encoding. In a table, the names would be imported garbled.
+        if decoded.is_garbled() && is_lecturers_table(name, &text) {
+            Err(OTHER_ENCODING.to_owned())
+        } else {
+            Ok(text)
+        }
+    });
     let names_students = |text: &str| {
         text.len() <= MOST_LIST_BYTES
             && (file_names::sender(text).is_some() || table::read(name, text, None).is_some())
@@ -156,6 +192,13 @@ fn document(name: &str, text: Result<String, String>) -> Document {
         name: name.to_owned(),
         text: text.map(|text| if is_needed(&text) { text } else { String::new() }),
     }
+}
+
+fn is_lecturers_table(name: &str, text: &str) -> bool {
+    let Some((_, rows)) = table::read(name, text, None) else { return false };
+    let is_upload =
+        file_names::namings(&[name], None, &[], false).iter().any(|one| !matches!(one, Naming::Unknown));
+    !is_upload && (rows.len() > 1 || !name.contains('/'))
 }
 
 fn in_memory(bytes: &[u8]) -> impl AsyncFn(Range<u64>) -> Slice {

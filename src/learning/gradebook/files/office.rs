@@ -3,11 +3,15 @@
 
 use std::ops::Range;
 
+use netsplit_files::csv;
+use netsplit_files::text::Decode;
 use roxmltree::{Document, Error, Node, ParsingOptions};
+use time::Duration;
+use time::macros::datetime;
 
+use super::Slice;
 use super::zip::Entry;
-use super::{Slice, encoding};
-use crate::{csv, texts};
+use crate::texts;
 
 /// The files inside a document that are read. Its pictures stay packed.
 pub(super) const PARTS: [&str; 5] =
@@ -26,6 +30,7 @@ pub(super) fn is_document(entries: &[Entry]) -> bool {
 pub(super) async fn text(
     entries: &[Entry],
     source: &impl AsyncFn(Range<u64>) -> Slice,
+    decode: Decode,
 ) -> Result<String, String> {
     let mut parts: [Option<String>; 5] = Default::default();
     for (part, path) in parts.iter_mut().zip(PARTS) {
@@ -33,7 +38,7 @@ pub(super) async fn text(
         if entry.size > MOST_XML_BYTES as u64 {
             return Err(texts::DOCUMENT_TOO_LARGE.to_owned());
         }
-        *part = encoding::text(&entry.read(source).await?);
+        *part = Some(decode(&entry.read(source).await?).text);
     }
     match parts.each_ref().map(Option::as_deref) {
         [Some(sheet), strings, styles, ..] => {
@@ -80,7 +85,7 @@ fn table(sheet: &str, strings: &str, styles: &str) -> Result<String, String> {
         |node: Node<'_, '_>| named(node, "t").map(content).collect::<String>().replace("_x000D_", "");
     let strings: Vec<String> = named(parse(strings)?.root(), "si").map(string).collect();
     let is_date = date_styles(&parse(styles)?);
-    let (sheet, mut text) = (parse(sheet)?, String::new());
+    let (sheet, mut text, mut width) = (parse(sheet)?, String::new(), 0);
     for row in named(sheet.root(), "row") {
         let (mut cells, mut length) = (Vec::new(), text.len());
         for cell in named(row, "c") {
@@ -104,7 +109,11 @@ fn table(sheet: &str, strings: &str, styles: &str) -> Result<String, String> {
             check_length(length)?;
             cells.push(value);
         }
-        text += &csv::line(cells.iter().map(String::as_str), ',');
+        // A workbook leaves out the empty cells at the end of a row, which in CSV would mean that the row was cut off.
+        width = width.max(cells.len());
+        check_length(length + width)?;
+        cells.resize(width, String::new());
+        text += &csv::line(cells);
     }
     Ok(text)
 }
@@ -132,18 +141,8 @@ fn column_of(reference: &str) -> usize {
 /// Excel stores a time as a number of days, in which 36,526 is 1 January 2000.
 fn date(days: &str) -> Option<String> {
     let days = days.parse::<f64>().ok().filter(|days| (36_526.0..73_000.0).contains(days))?;
-    let seconds = ((days - 36_526.0) * 86_400.0).round() as u64;
-    let (mut day, mut year, mut month) = (seconds / 86_400, 2000, 1);
-    loop {
-        let length = match month {
-            2 => 28 + u64::from(year % 4 == 0),
-            4 | 6 | 9 | 11 => 30,
-            _ => 31,
-        };
-        if day < length {
-            let [hour, minute, second] = [seconds / 3_600 % 24, seconds / 60 % 60, seconds % 60];
-            return Some(format!("{year}-{month:02}-{:02} {hour:02}:{minute:02}:{second:02}", day + 1));
-        }
-        (day, year, month) = (day - length, year + month / 12, month % 12 + 1);
-    }
+    let seconds = Duration::seconds(((days - 36_526.0) * 86_400.0).round() as i64);
+    let at = datetime!(2000-01-01 0:00).checked_add(seconds)?;
+    let (hour, minute, second) = at.as_hms();
+    Some(format!("{} {hour:02}:{minute:02}:{second:02}", at.date()))
 }

@@ -1,5 +1,7 @@
 //! Reads a time just far enough to put a student's attempts in order.
 
+use time::{Date, Month, Time};
+
 /// In English, German, French and Spanish.
 const MONTHS: [&str; 12] = [
     "january januar janvier enero",
@@ -16,7 +18,8 @@ const MONTHS: [&str; 12] = [
     "december dezember décembre diciembre",
 ];
 
-/// From the year down to the second. `None` for a date such as 01/02/2026, which could be in January or in February.
+/// From the year down to the second. `None` for a time that doesn't exist, and for a date such as 01/02/2026, which
+/// could be in January or in February.
 pub(super) fn sortable(time: &str) -> Option<[u32; 6]> {
     let time = time.to_lowercase().replace(". m.", "m");
     let words = || time.split(|c: char| !c.is_alphabetic());
@@ -39,5 +42,8 @@ pub(super) fn sortable(time: &str) -> Option<[u32; 6]> {
         Some(half) => hour % 12 + if half == "pm" { 12 } else { 0 },
         None => hour,
     };
+    let small = |number: u32| u8::try_from(number).ok();
+    Date::from_calendar_date(year as i32, Month::try_from(small(month)?).ok()?, small(day)?).ok()?;
+    Time::from_hms(small(hour)?, small(minute)?, small(second)?).ok()?;
     Some([year, month, day, hour, minute, second])
 }

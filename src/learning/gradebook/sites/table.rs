@@ -32,10 +32,9 @@ pub(crate) struct Table {
 /// The table and its students' rows. `None` if the text has no header or no students.
 pub(crate) fn read<'t>(name: &str, text: &'t str, chosen: Option<Site>) -> Option<(Table, Vec<Record<'t>>)> {
     let (mut table, line) = header(name, text)?;
-    let separator = SEPARATORS.iter().find(|own| **own == table.separator)?;
     let has_text = |cell: &String| cell.contains(char::is_alphanumeric);
     // Joined exports repeat the header.
-    let mut rows: Vec<Record<'_>> = csv::records(text, std::slice::from_ref(separator))
+    let mut rows: Vec<Record<'_>> = csv::records(text, table.separator)
         .filter(|row| {
             row.line > line && row.cells.iter().any(has_text) && !row.cells.starts_with(&table.header)
         })
@@ -75,7 +74,7 @@ fn header(name: &str, text: &str) -> Option<(Table, usize)> {
     let may_be_form = is_sheet(name) && (!name.contains('/') || text.contains(BEGINS));
     let mut candidates = Vec::new();
     for separator in &SEPARATORS {
-        for row in csv::records(text, std::slice::from_ref(separator)).take(ABOVE) {
+        for row in csv::records(text, *separator).take(ABOVE) {
             let (has_token, table) = (has_token(row.text), Table::new(row.cells, *separator));
             let is_header = match table.known() {
                 0 => may_be_form && row.line == 1 && !has_token && table.looks_like_titles(),
@@ -111,6 +110,11 @@ impl Table {
         header.truncate(width(&header));
         let titles = header.iter().map(|title| normal(title)).collect();
         Self { site: Site::Table, separator, header, titles, worksheet: None, points_possible: Vec::new() }
+    }
+
+    /// Whether a row lacks cells that have a title, as it does if the file was cut off.
+    pub(crate) fn is_short(&self, cells: &[String]) -> bool {
+        cells.len() < width(&self.header)
     }
 
     /// How many kinds of identity it has a column for.

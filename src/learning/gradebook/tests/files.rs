@@ -18,23 +18,61 @@ pub(super) fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
     archive.finish().expect("in memory")
 }
 
+fn latin1(text: &str) -> Vec<u8> {
+    text.chars().map(|letter| letter as u8).collect()
+}
+
 #[test]
-fn every_encoding_gives_the_same_text() {
-    let text = "name\tanswer\r\nŽoë “O’Neil”\t€\r\n";
-    let utf16 = |mark: &str, bytes: fn(u16) -> [u8; 2]| {
-        [mark, text].concat().encode_utf16().flat_map(bytes).collect()
-    };
-    let forms: [Vec<u8>; 6] = [
-        format!("\u{feff}{text}").into(),
-        b"name\tanswer\r\n\x8Eo\xEB \x93O\x92Neil\x94\t\x80\r\n".into(),
-        utf16("\u{feff}", u16::to_le_bytes),
-        utf16("\u{feff}", u16::to_be_bytes),
-        utf16("", u16::to_le_bytes),
-        utf16("", u16::to_be_bytes),
-    ];
-    for bytes in forms {
-        assert_eq!(documents("a.txt", &bytes), [document("a.txt", text)]);
+fn a_table_in_another_encoding_is_refused_with_the_cause() {
+    let table = format!("name\tanswer\r\nZoë\t{}\r\nKim\t\r\n", token("Zoe", GOOD));
+    let utf16 =
+        |mark: &str| [mark, &table].concat().encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
+    assert_eq!(documents("a.txt", &utf16("\u{feff}")), [document("a.txt", &table)]);
+    for bytes in [latin1(&table), utf16("")] {
+        for found in [documents("a.csv", &bytes), documents("a.zip", &zip(&[("a.csv", &bytes)]))] {
+            assert!(found[0].text.as_ref().is_err_and(|why| why.contains("Save it as UTF-8")), "{found:?}");
+        }
     }
+}
+
+#[test]
+fn an_upload_in_another_encoding_is_graded() {
+    let letter = |name| format!("Grüße\n{}", token(name, GOOD));
+    let utf16: Vec<u8> = letter("Bo").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let group = latin1(&format!("name,answer\nZoë,{}\nKim,\n", token("Zoe", GOOD)));
+    let found = documents(
+        "a.zip",
+        &zip(&[
+            ("Ana Roy_11_assignsubmission_file/a.txt", &latin1(&letter("Ana"))),
+            ("Bo Eze_12_assignsubmission_file/a.txt", &utf16),
+            ("Zoe Ito_13_assignsubmission_file/a.csv", &group),
+        ]),
+    );
+    assert!(found[0].text.as_ref().is_ok_and(|text| text.starts_with("Gr\u{fffd}")));
+    assert_eq!(grade(&found).statuses(), ["Ana Roy", "Bo Eze", "Zoe Ito"].map(|name| (name, Status::Solved)));
+}
+
+#[test]
+fn a_short_row_gets_a_remark_and_rows_between_stray_quotes_a_warning() {
+    let [ana, bo] = ["Ana", "Bo"].map(|name| token(name, GOOD));
+    let graded = grade(&[document("a.csv", &format!("name,answer,hours\nAna,{ana},2\nBo,{bo}"))]);
+    let is_short = |row: usize| graded.rows[row].remarks.contains(crate::texts::ROW_IS_SHORT);
+    assert!(!is_short(0) && is_short(1));
+    let joined = format!("name,answer,hours\nAna,\"{ana},2\nBo,{bo}\",3\n");
+    let problems = crate::Class::read(&[document("a.csv", &joined)]).problems;
+    assert!(problems.len() == 1 && problems[0].contains("line 2"), "{problems:?}");
+}
+
+#[test]
+fn a_time_that_does_not_exist_orders_no_attempts() {
+    let is_ordered = |time: &str| {
+        let [first, second] = ["Ana", "Ana Roy"].map(|name| token(name, GOOD));
+        let rows = format!("2026-03-01 10:00:00,a@uni.example,{first}\n{time},a@uni.example,{second}");
+        let class = crate::Class::read(&[document("a.csv", &format!("Timestamp,Email,Token\n{rows}"))]);
+        class.students[0].has_ordered_attempts()
+    };
+    assert!(is_ordered("2026-02-28 23:30:00"));
+    assert!(!is_ordered("2026-02-30 10:00:00") && !is_ordered("2026-02-28 24:30:00"));
 }
 
 #[test]

@@ -92,7 +92,7 @@ impl Graded {
     }
 
     fn cells(&self) -> Vec<Vec<String>> {
-        csv::records(&self.file, &[',']).map(|row| row.cells).collect()
+        csv::records(&self.file, ',').map(|row| row.cells).collect()
     }
 }
 
@@ -250,7 +250,7 @@ proptest! {
         let token = Token::new(&name, GOOD).explained(&why).to_string();
         let tables = ["name,id,section,8812: answer\n", "name,email,x,answer\n"];
         for header in tables {
-            let graded = out_of_one(&[document("a.csv", &(header.to_owned() + &csv::line([&*name, "7", "A", &token], ',')))]);
+            let graded = out_of_one(&[document("a.csv", &(header.to_owned() + &netsplit_files::csv::line([&*name, "7", "A", &token])))]);
             prop_assert_eq!(graded.rows[0].status, Status::Solved);
             for file in [&graded.file, &graded.report] {
                 // This ignores quotes, so it finds every place at which any reader could begin a cell.
@@ -258,7 +258,7 @@ proptest! {
                     prop_assert!(cell == "-" || !cell.starts_with(['=', '+', '-', '@', '＝']), "{:?}", file);
                 }
                 prop_assert!(!file.contains("\\\""), "{:?}", file);
-                let widths: Vec<usize> = csv::records(file, &[',']).map(|row| row.cells.len()).collect();
+                let widths: Vec<usize> = csv::records(file, ',').map(|row| row.cells.len()).collect();
                 prop_assert!(widths.iter().all(|width| *width == widths[0]), "{:?}", file);
             }
         }

@@ -150,7 +150,7 @@ impl Course {
         let line = |row: String| {
             let mut cells: Vec<(&u8, &str)> = self.column_order.iter().zip(row.split('|')).collect();
             cells.sort_by_key(|(key, _)| **key);
-            csv::line(cells.into_iter().map(|(_, cell)| cell), self.separator)
+            netsplit_files::csv::record(cells.into_iter().map(|(_, cell)| cell), self.separator) + "\r\n"
         };
         let text: String = [header.to_owned()].into_iter().chain(rows).map(line).collect();
         document(&format!("{}.csv", self.file_name.replace('#', "0")), &text)
@@ -289,7 +289,7 @@ proptest! {
             let row = if course.export == Export::Folder { &graded.rows[index] } else { course.row(&graded, id) };
             prop_assert_eq!(row.status, status(person));
         }
-        prop_assert_eq!(csv::records(&graded.report, &csv::SEPARATORS).count(), 1 + course.people.len());
+        prop_assert_eq!(csv::SEPARATORS.map(|one| csv::records(&graded.report, one).count()).into_iter().min().unwrap(), 1 + course.people.len());
     }
 
     #[test]

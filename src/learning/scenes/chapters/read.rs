@@ -5,7 +5,7 @@ use std::path::Path;
 use std::rc::Rc;
 
 use netsplit_scenario::format::fields::{Fields, Reader, whole};
-use netsplit_scenario::format::files::{FileProblem, with_file_name};
+use netsplit_scenario::format::files::{FileProblem, read_text, with_file_name};
 use netsplit_scenario::format::toml_tree;
 use netsplit_scenario::format::tree::{Value, field, text_field};
 use netsplit_scenario::problem::{Problem, did_you_mean, one_of};
@@ -131,7 +131,7 @@ fn shared(folder: &Path) -> Result<Vec<Rc<SceneFile>>, Problems> {
 }
 
 fn chapter(number: u32, file: &Path, known: &Known, addresses: &Addresses) -> Result<Chapter, Vec<Problem>> {
-    let text = std::fs::read_to_string(file).map_err(|error| vec![Problem::general(error.to_string())])?;
+    let text = read_text(file)?;
     let (tree, reader) = (toml_tree::read(&text)?, Reader::default());
     let mut fields = reader.table("", &tree);
     let mut chapter = Chapter {

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use netsplit_scenario::format::fields::Reader;
+use netsplit_scenario::format::files::read_text;
 use netsplit_scenario::format::toml_tree;
 
 use crate::scene::Scene;
@@ -16,7 +17,7 @@ impl Replacements {
     /// Reads the chapters in a folder such as `static`. [`super::Book::read`] reports their mistakes.
     pub(crate) fn read(content: &Path) -> Self {
         let of_chapter = |folder: &Path| {
-            let tree = toml_tree::read(&std::fs::read_to_string(folder.join(CHAPTER_FILE)).ok()?).ok()?;
+            let tree = toml_tree::read(&read_text(&folder.join(CHAPTER_FILE)).ok()?).ok()?;
             let reader = Reader::default();
             Some(items(&mut reader.table("", &tree), "sections", |section| {
                 items(section, "cards", |card| (texts(card, "replaces"), card.text("scene")))

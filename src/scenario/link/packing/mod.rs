@@ -169,14 +169,7 @@ fn inflate(words: Dictionary, squeezed: &[u8], most: usize) -> Result<Vec<u8>, D
 /// The checksum of Ethernet and zip (CRC-32/ISO-HDLC). It finds every change within 32 bits in a row,
 /// so every single wrong character.
 fn crc32(bytes: &[u8]) -> u32 {
-    let mut crc = !0u32;
-    for &byte in bytes {
-        crc ^= u32::from(byte);
-        for _ in 0..8 {
-            crc = (crc >> 1) ^ (0xEDB8_8320 & (crc & 1).wrapping_neg());
-        }
-    }
-    !crc
+    crc::Crc::<u32, crc::NoTable>::new(&crc::CRC_32_ISO_HDLC).checksum(bytes)
 }
 
 fn to_base64(bytes: &[u8]) -> String {
