@@ -108,14 +108,8 @@ texts! {
 
 // What is wrong with the index of terms.
 texts! {
-    A_TOPIC = "the heading of these terms";
-    A_TERM = "the term";
-    ONE_SENTENCE = "what it is, in one sentence";
-    A_QUESTION = "a question";
-    ITS_ANSWER = "its answer";
-    A_RUN_OR_SCENE = "the name of a file in runs, or scene = \"…\"";
-    WHAT_TO_SEE = "what there is to see at that moment";
-    CLAIMS = "what is true at that moment, such as [\"told.bo = 1\"]";
+    A_RUN_OR_SCENE = "expected either scene, or run with at_ms, say and claims";
+    NEEDS_SECOND_RUN = "there is no second run; expected beside or previous";
     NOT_KNOWN = "not known";
     term_is_there(slug) = "there is already a term at glossary/{slug}/";
     nothing_is_called(name, near) = "nothing is called {name}{near}";
@@ -132,16 +126,15 @@ texts! {
     FOR_A_WHOLE_LECTURE = "For 90 minutes: more to show, and exercises";
     SOLUTION = "Solution";
     OFTEN_WRONG = "A common mistake:";
-    SOME_WORDS = "a sentence or a few";
-    at_most_characters(most) = "a text of at most {most} characters";
-    TWO_OR_THREE = "a list of two or three answers";
-    THE_RIGHT_ONE = "the number of the right answer, from 1";
-    A_VIEW = "cluster, diagram, meters, logs, keys, votes, lamport or vectors";
+    at_most_characters(most) = "expected a text of at most {most} characters";
+    TWO_OR_THREE = "expected a list of two or three answers";
+    THE_RIGHT_ONE = "expected the number of the right answer, from 1";
+    A_VIEW = "expected cluster, diagram, meters, logs, keys, votes, lamport or vectors";
     no_such_parameter(name, known) = "the protocol has no parameter {name}; it has {known}";
     milliseconds(number) = "{number}\u{a0}ms";
     FROM_TOO_LATE = "expected a moment no later than at_ms";
     TABLE_NEEDS_ONE_MAP = "a table of two designs needs the view cluster, and no run in `beside`";
     TABLE_NEEDS_TIME = "a table of two designs needs a last stop that is more than 1 s after the question";
-    A_SETTING = "the name of a setting, such as cache_ms";
+    A_SETTING = "expected the name of a setting, such as cache_ms";
     STOP_TOO_EARLY = "expected a moment after the beginning, and after the stop before";
 }

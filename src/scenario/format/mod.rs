@@ -1,5 +1,6 @@
 //! Reads and writes scenario files, and the document tree that scene files are read from too.
 
+pub mod derived;
 pub mod fields;
 pub mod files;
 pub mod plain;

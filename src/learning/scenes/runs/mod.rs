@@ -9,12 +9,10 @@ mod variant;
 
 use std::path::{Path, PathBuf};
 
-use netsplit_scenario::Scenario;
-use netsplit_scenario::format::fields::Fields;
-use netsplit_scenario::format::files::{FileProblem, read_folder};
+use netsplit_scenario::format::files::{FileProblem, read_folder, read_text};
 use netsplit_scenario::format::text;
-use netsplit_scenario::format::tree::Tree;
 use netsplit_scenario::problem::{Problem, did_you_mean};
+use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::collections::sorting::InOrder;
 
 use crate::texts;
@@ -64,15 +62,11 @@ impl Runs {
         }
     }
 
-    /// The run whose id is `tree`, the value of `field`. If there is none, the reason is reported at that field.
-    pub(crate) fn read(&self, fields: &Fields<'_>, field: &str, tree: &Tree) -> Option<Scenario> {
-        let (reader, path) = (fields.reader(), fields.path(field));
-        let report = |messages: Vec<String>| {
-            for message in messages {
-                reader.add(tree.line, &path, message);
-            }
-        };
-        self.find(&reader.text(&path, tree)?).map_err(report).ok()
+    /// Starts the run that `field` names by its id.
+    pub(crate) fn start(&self, field: &str, id: &str, change: fn(&mut Scenario)) -> Result<Session, Problem> {
+        let mut scenario = self.find(id).map_err(|reasons| Problem::at(field, reasons.join("; ")))?;
+        change(&mut scenario);
+        Session::new(scenario).map_err(|problems| Problem::at(field, problems[0].to_string()))
     }
 
     /// The run with this id, or the reasons why there is none.
@@ -81,8 +75,7 @@ impl Runs {
             return Ok(scenario.clone());
         }
         let path = self.shared_file(id).map_err(|message| vec![message])?;
-        let text = std::fs::read_to_string(path).map_err(|error| vec![Problem::general(error.to_string())]);
-        text.and_then(|text| text::parse(&text)).map_err(|problems| {
+        read_text(path).and_then(|text| text::parse(&text)).map_err(|problems| {
             problems.iter().map(|problem| format!("{}: {problem}", path.display())).collect()
         })
     }

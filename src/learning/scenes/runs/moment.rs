@@ -1,52 +1,42 @@
 //! Reads a moment of a run: its time, its caption, and the claims that must be true then. A term's `see` and a
 //! lesson's `stops` are such moments.
 
-use std::cell::RefCell;
-
-use netsplit_scenario::Session;
 use netsplit_scenario::claims::condition::{Condition, Measure};
 use netsplit_scenario::claims::measure::Window;
 use netsplit_scenario::claims::template::Value;
-use netsplit_scenario::format::fields::{Fields, Reader};
-use netsplit_scenario::format::tree::Tree;
+use netsplit_scenario::format::derived::{Instant, each};
+use netsplit_scenario::{Problem, Session};
 use netsplit_sim::time::Time;
+use serde::Deserialize;
 
-use crate::scene::read::items_of;
 use crate::texts;
 
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Moment {
-    pub(crate) at: Time,
-    pub(crate) caption: String,
-    /// The line of its claims, for error messages.
-    pub(crate) line: Option<u32>,
+    pub(crate) at_ms: Instant,
+    pub(crate) say: String,
+    pub(crate) claims: Vec<String>,
+    #[serde(default)]
+    pub(crate) claims_beside: Vec<String>,
 }
 
 impl Moment {
-    /// Reads `at_ms` and `say`, and requires `claims`. `caption` reads `say`, because a lesson limits its length.
-    pub(crate) fn read(
-        fields: &mut Fields<'_>,
-        caption: impl FnOnce(&mut Fields<'_>, &'static str) -> Option<String>,
-    ) -> Option<Self> {
-        let (at, caption) = (fields.require_time("at_ms"), caption(fields, "say")?);
-        Some(Self { at, caption, line: fields.require("claims", texts::CLAIMS)?.line })
-    }
-
-    /// Plays each run to this moment and reports its false claims: `claims` for the first run, and `claims_beside` for
-    /// the second. Measures cover the time since `from`.
-    pub(crate) fn check(&self, fields: &mut Fields<'_>, sessions: &mut [Session], from: Time) {
-        for (field, session) in ["claims", "claims_beside"].into_iter().zip(sessions) {
-            session.seek(self.at, u64::MAX);
-            let window = RefCell::new(Window::since(session, from));
-            items_of(fields, field, |reader, path, tree| {
-                check_claim(reader, path, tree, &mut window.borrow_mut());
-            });
+    /// Plays each run to this moment and checks its claims: `claims` for the first run, and `claims_beside` for the second.
+    /// Measures cover the time since `from`.
+    pub(crate) fn check(&self, sessions: &mut [Session], from: Time) -> Result<(), Problem> {
+        if sessions.len() < 2 && !self.claims_beside.is_empty() {
+            return Err(Problem::at("claims_beside", texts::NEEDS_SECOND_RUN));
         }
-    }
-}
-
-fn check_claim(reader: &Reader, path: &str, tree: &Tree, window: &mut Window<'_>) {
-    if let Some(Err(message)) = reader.text(path, tree).map(|claim| verify_claim(&claim, window)) {
-        reader.add(tree.line, path, message);
+        let lists = [("claims", &self.claims), ("claims_beside", &self.claims_beside)];
+        for ((field, claims), session) in lists.into_iter().zip(sessions) {
+            session.seek(self.at_ms.0, u64::MAX);
+            let mut window = Window::since(session, from);
+            each(field, claims.iter().collect(), |claim| {
+                verify_claim(claim, &mut window).map_err(Problem::general)
+            })?;
+        }
+        Ok(())
     }
 }
 

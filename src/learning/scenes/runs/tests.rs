@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use netsplit_scenario::format::derived::Instant;
 use netsplit_scenario::format::fields::{Fields, Reader};
 use netsplit_scenario::format::files::read_folder;
 use netsplit_scenario::format::toml_tree;
@@ -10,8 +11,8 @@ use netsplit_scenario::format::tree::Tree;
 use netsplit_sim::time::Time;
 
 use super::{Moment, Runs, Variant};
-use crate::scene::read::items;
-use crate::{course, terms, texts};
+use crate::scene::read::{items, texts as list_of_texts};
+use crate::{course, terms};
 
 fn in_static(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../static").join(name)
@@ -44,9 +45,17 @@ fn every_run_is_valid_has_a_unique_id_and_is_used() {
 fn check_example(fields: &mut Fields<'_>, run: Tree) -> Option<()> {
     let session = Variant::of(run).changed_by(fields).start();
     let from = Time::ZERO + fields.span("from_ms").unwrap_or_default();
-    let moment = Moment::read(fields, |fields, name| Some(fields.require_text(name, texts::WHAT_TO_SEE)))?;
-    let session = session.unwrap_or_else(|problems| panic!("{:?}: {problems:#?}", moment.caption));
-    moment.check(fields, &mut [session], from);
+    let moment = Moment {
+        at_ms: Instant(fields.require_time("at_ms")),
+        say: fields.require_text("say", "what there is to see"),
+        claims: list_of_texts(fields, "claims"),
+        claims_beside: Vec::new(),
+    };
+    assert!(!moment.claims.is_empty(), "{:?} has no claims", moment.say);
+    let session = session.unwrap_or_else(|problems| panic!("{:?}: {problems:#?}", moment.say));
+    if let Err(problem) = moment.check(&mut [session], from) {
+        fields.reader().add(fields.get("claims")?.line, &fields.path(&problem.field), problem.message);
+    }
     Some(())
 }
 
@@ -133,7 +142,10 @@ fn unrelated_files_in_a_neighbouring_runs_folder_are_ignored() {
 #[test]
 fn a_missing_ambiguous_or_invalid_run_is_reported_where_it_is_used() {
     let [term, lesson] = errors("missing", &[("runs/topic/ones.toml", WANTED)]);
-    assert_eq!(term, "a.toml: line 5: terms[1].see.run: nothing is called \"one\"; did you mean \"ones\"?");
+    assert_eq!(
+        term,
+        "a.toml: line 5: terms[1].see[1].run: nothing is called \"one\"; did you mean \"ones\"?"
+    );
     assert!(lesson.starts_with("a.toml: line 5: questions[1].run: nothing is called"), "{lesson}");
     let [term, _] = errors("twice", &[("runs/a/one.toml", WANTED), ("runs/b/one.toml", WANTED)]);
     assert!(
@@ -141,5 +153,5 @@ fn a_missing_ambiguous_or_invalid_run_is_reported_where_it_is_used() {
         "{term}"
     );
     let [term, _] = errors("invalid", &[("runs/one.toml", &format!("{WANTED}\nkeys = 0"))]);
-    assert!(term.starts_with("a.toml: line 5: terms[1].see.run: runs/one.toml: line 3: keys: "), "{term}");
+    assert!(term.starts_with("a.toml: line 5: terms[1].see[1].run: runs/one.toml: line 3: keys: "), "{term}");
 }

@@ -8,13 +8,9 @@
 mod linked;
 pub(crate) mod pack;
 
-use netsplit_scenario::format::fields::{Fields, Reader};
+use netsplit_scenario::Problem;
 use netsplit_scenario::format::files::{FileProblem, with_file_name};
-use netsplit_scenario::format::plain;
-use netsplit_scenario::format::tree::{Tree, Value};
-
-use crate::scene::read::{MOST, items, texts as list_of_texts};
-use crate::texts;
+use serde::{Deserialize, Serialize};
 
 pub use linked::{GLOSSARY, address, linked, plain};
 pub use pack::pack;
@@ -22,7 +18,7 @@ pub use pack::pack;
 #[cfg(test)]
 mod tests;
 
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Term {
     /// What its address ends with, such as `vector-clock`: made from its name.
     pub slug: String,
@@ -43,14 +39,15 @@ pub struct Term {
     pub see: Vec<See>,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Question {
     pub ask: String,
     pub say: String,
 }
 
 /// A run at its moment, or a guided run.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct See {
     pub address: String,
     /// What there is to see at the moment, or what the guided run asks.
@@ -91,51 +88,8 @@ impl See {
 
 /// Reads what [`pack()`] wrote.
 pub fn unpack(text: &str) -> Result<Vec<Term>, Vec<FileProblem>> {
-    let see = |fields: &mut Fields<'_>| {
-        Some(See { address: fields.require_text("address", ""), say: fields.require_text("say", "") })
-    };
-    let read = |text| {
-        let tree = plain::read(text)?;
-        let reader = Reader::default();
-        let mut fields = reader.table("", &tree);
-        let topics = fields.get("topics").map(|tree| reader.list("topics", tree, usize::MAX));
-        let terms = topics.into_iter().flatten().flat_map(|(path, tree)| topic(&reader, &path, tree, see));
-        let terms: Vec<Term> = terms.collect();
-        let problems = reader.problems();
-        if problems.is_empty() { Ok(terms) } else { Err(problems) }
-    };
-    with_file_name("terms", read(text))
-}
-
-/// Reads a topic. `see` reads where to see one of its terms.
-fn topic(
-    reader: &Reader,
-    path: &str,
-    tree: &Tree,
-    see: impl Fn(&mut Fields<'_>) -> Option<See>,
-) -> Vec<Term> {
-    let mut fields = reader.table(path, tree);
-    let topic = fields.require_text("topic", texts::A_TOPIC);
-    let terms = items(&mut fields, "terms", |fields| {
-        let name = fields.require_text("name", texts::A_TERM);
-        Term {
-            slug: slug(&name),
-            topic: topic.clone(),
-            name,
-            says: fields.require_text("says", texts::ONE_SENTENCE),
-            also: list_of_texts(fields, "also"),
-            related: list_of_texts(fields, "related"),
-            unlike: fields.text("unlike"),
-            typed: list_of_texts(fields, "typed"),
-            questions: items(fields, "questions", |fields| Question {
-                ask: fields.require_text("ask", texts::A_QUESTION),
-                say: fields.require_text("say", texts::ITS_ANSWER),
-            }),
-            see: items(fields, "see", &see).into_iter().flatten().collect(),
-        }
-    });
-    fields.finish();
-    terms
+    let terms = serde_json::from_str(text).map_err(|error| vec![Problem::general(error.to_string())]);
+    with_file_name("terms", terms)
 }
 
 /// Such as `r-w-n` for “R + W > N”.
@@ -144,39 +98,4 @@ pub fn slug(name: &str) -> String {
     let name = name.to_ascii_lowercase();
     let words = name.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-")
-}
-
-/// The text for [`unpack`].
-fn write(terms: &[Term]) -> String {
-    let text = |text: &String| Tree::from(Value::Text(text.clone()));
-    let texts = |texts: &[String]| Tree::from(Value::List(texts.iter().map(text).collect()));
-    let table = |fields: Vec<(&str, Tree)>| {
-        let fields = fields
-            .into_iter()
-            .filter(|(_, tree)| !matches!(&tree.value, Value::List(list) if list.is_empty()));
-        Tree::from(Value::Table(fields.map(|(name, tree)| (name.to_owned(), tree)).collect()))
-    };
-    let question = |one: &Question| table(vec![("ask", text(&one.ask)), ("say", text(&one.say))]);
-    let see = |one: &See| table(vec![("address", text(&one.address)), ("say", text(&one.say))]);
-    let term = |term: &Term| {
-        table(vec![
-            ("name", text(&term.name)),
-            ("says", text(&term.says)),
-            ("also", texts(&term.also)),
-            ("related", texts(&term.related)),
-            ("unlike", text(&term.unlike)),
-            ("typed", texts(&term.typed)),
-            ("questions", Value::List(term.questions.iter().map(question).collect()).into()),
-            ("see", Value::List(term.see.iter().map(see).collect()).into()),
-        ])
-    };
-    let topic = |terms: &[Term]| {
-        table(vec![
-            ("topic", text(&terms[0].topic)),
-            ("terms", Value::List(terms.iter().map(term).collect()).into()),
-        ])
-    };
-    let topics =
-        terms.chunk_by(|a, b| a.topic == b.topic).flat_map(|terms| terms.chunks(MOST)).map(topic).collect();
-    plain::write(&vec![("topics".to_owned(), Value::List(topics).into())])
 }

@@ -5,15 +5,14 @@ use std::path::{Path, PathBuf};
 
 use netsplit_scenario::claims::measure::Window;
 use netsplit_scenario::claims::template::Value;
-use netsplit_scenario::format::fields::Reader;
 use netsplit_scenario::format::files::read_folder;
-use netsplit_scenario::format::{text, toml_tree};
+use netsplit_scenario::format::text;
 use netsplit_scenario::{Scenario, Session, link};
 use netsplit_sim::time::{Span, Time};
 
 use super::linked::terms_in;
-use super::pack::{Places, RUN};
-use super::{Term, called, pack, topic, unpack};
+use super::pack::{Places, RUN, add_topic};
+use super::{Term, called, pack, unpack};
 use crate::scene::Stage;
 use crate::scene::pack as scene_pack;
 use crate::search::{Entry, Index};
@@ -330,9 +329,8 @@ fn what_is_wrong_is_told_with_its_line_and_its_field() {
     let places = Places::around(&folder("terms")).expect("runs and scenes");
     let problems = |see: &str| {
         let file = format!("topic = \"Reads\"\n[[terms]]\nname = \"stale read\"\nsays = \"Old.\"\n{see}");
-        let (tree, reader) = (toml_tree::read(&file).expect("TOML"), Reader::default());
-        topic(&reader, "", &tree, |fields| places.see(fields));
-        reader.problems().iter().map(ToString::to_string).collect::<Vec<_>>()
+        let problems = add_topic(&file, &places, &mut Vec::new()).err().unwrap_or_default();
+        problems.iter().map(ToString::to_string).collect::<Vec<_>>()
     };
     let see = |claim: &str| {
         format!("see = {{ run = \"stale-read\", at_ms = 302, say = \"Old.\", claims = [\"{claim}\"] }}")
@@ -340,15 +338,28 @@ fn what_is_wrong_is_told_with_its_line_and_its_field() {
     assert_eq!(problems(&see("told.bo = 1 and holds.n1.k1 = 2")), [""; 0]);
     assert_eq!(
         problems(&see("told.bo = 2")),
-        ["line 5: terms[1].see.claims[1]: this is not true at that moment: told.bo is 1"]
+        ["line 5: terms[1].see[1].claims[1]: this is not true at that moment: told.bo is 1"]
     );
     assert_eq!(
         problems(&see("told.nobody = 2")),
-        ["line 5: terms[1].see.claims[1]: this is not true at that moment: told.nobody is not known"]
+        ["line 5: terms[1].see[1].claims[1]: this is not true at that moment: told.nobody is not known"]
     );
     assert_eq!(
-        problems("see = { run = \"stale-reed\" }")[0],
-        "line 5: terms[1].see.run: nothing is called \"stale-reed\"; did you mean \"stale-read\"?"
+        problems(&see("told.bo = 1").replace("stale-read", "stale-reed"))[0],
+        "line 5: terms[1].see[1].run: nothing is called \"stale-reed\"; did you mean \"stale-read\"?"
     );
-    assert!(problems("sees = 1")[0].starts_with("line 5: terms[1].sees: "));
+    assert_eq!(problems("sees = 1"), ["line 5: terms[1].sees: unknown field; did you mean \"see\"?"]);
+    assert_eq!(problems(&see("told.bo = 1").replace("at_ms = 302", "at = '0.302s'")), [""; 0]);
+    assert!(problems(&see("told.bo = 1").replace("at_ms", "at"))[0].contains("did you mean \"at_ms\""));
+    assert_eq!(
+        problems("also = [\n'old read',\n3]"),
+        ["line 7: terms[1].also[2]: expected a string, but found integer `3`"]
+    );
+    assert_eq!(
+        problems("[[terms.questions]]\nask = 'Why?'"),
+        ["line 5: terms[1].questions[1]: missing field `say`"]
+    );
+    assert!(
+        problems("see = { run = 'stale-read' }")[0].starts_with("line 5: terms[1].see[1]: expected either")
+    );
 }
