@@ -14,8 +14,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::texts;
 
-/// The maximum number of operations that are drawn. All operations are checked.
-pub const DRAWN: usize = 2_000;
+/// The maximum number of operations in one picture. All operations are checked.
+pub const DRAWN: usize = 120;
+/// How many operations from the start are kept for drawing, so that a user who picks one key still has some to see.
+const FIRST_KEPT: u32 = 2_000;
 
 /// The result of one checker, as plain data that a worker can send.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,6 +47,14 @@ impl CheckerResult {
             at_ns: witness.and_then(|witness| witness.at).map(|at| at.0),
         }
     }
+
+    /// The numbers of the witness's operations, in order. If they don't all fit in a picture, the last ones show the violation.
+    pub fn witness(&self) -> Vec<u32> {
+        let mut all = self.operations.clone();
+        all.sort_unstable();
+        all.dedup();
+        all.split_off(all.len().saturating_sub(DRAWN))
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -54,7 +64,7 @@ pub struct CheckedHistory {
     pub operations: u32,
     pub keys: u32,
     pub sessions: Vec<String>,
-    /// The first operations, in the order of their calls.
+    /// The first operations, and each witness with its neighbours, in the order of their calls.
     pub drawn: Vec<DrawnOperation>,
     /// Whether calls and returns have timestamps in nanoseconds. Otherwise they only have sequence numbers.
     pub clock: bool,
@@ -67,6 +77,8 @@ pub struct CheckedHistory {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct DrawnOperation {
+    /// Its position in the history.
+    pub number: u32,
     pub session: u32,
     pub key: String,
     /// The call and its result, such as `read x: 3`.
@@ -295,10 +307,19 @@ fn opened(name: &str, format: &str, seen: &Observations, verdicts: Vec<CheckerRe
         .iter()
         .any(|one| one.name == linearizability::CHECKER.name && one.kind == VerdictKind::Holds);
     let points = is_linearizable.then(|| linearizability::points(seen, recording::budget(seen))).flatten();
-    let (sessions, mut drawn) = drawn(seen);
+    let count = seen.operations.len() as u32;
+    let mut numbers: Vec<u32> = (0..count.min(FIRST_KEPT)).collect();
+    for witness in verdicts.iter().map(CheckerResult::witness).filter(|witness| !witness.is_empty()) {
+        let reach = (DRAWN / witness.len()) as u32;
+        numbers.extend(witness.iter().flat_map(|one| one.saturating_sub(reach)..count.min(one + reach + 1)));
+    }
+    numbers.sort_unstable();
+    numbers.dedup();
+    let mut drawn: Vec<_> =
+        numbers.iter().map(|&number| draw(seen, &seen.operations[number as usize])).collect();
     for point in points.unwrap_or_default() {
-        if let Some(drawn) = drawn.get_mut(point.operation.index()) {
-            drawn.point = Some(point.event);
+        if let Ok(place) = numbers.binary_search(&point.operation.0) {
+            drawn[place].point = Some(point.event);
         }
     }
     let mut keys: Vec<_> = seen.operations.iter().map(|operation| operation.key).collect();
@@ -309,7 +330,7 @@ fn opened(name: &str, format: &str, seen: &Observations, verdicts: Vec<CheckerRe
         format: format.to_owned(),
         operations: seen.operations.len() as u32,
         keys: keys.len() as u32,
-        sessions,
+        sessions: session_names(seen),
         drawn,
         clock: seen.clock,
         untimed: seen.untimed,
@@ -318,12 +339,15 @@ fn opened(name: &str, format: &str, seen: &Observations, verdicts: Vec<CheckerRe
     }
 }
 
-/// Returns the names of a history's sessions, and its first [`DRAWN`] operations prepared for drawing.
+/// Returns the names of a short history's sessions, and its operations prepared for drawing.
 pub fn drawn(seen: &Observations) -> (Vec<String>, Vec<DrawnOperation>) {
+    (session_names(seen), seen.operations.iter().map(|operation| draw(seen, operation)).collect())
+}
+
+fn session_names(seen: &Observations) -> Vec<String> {
     let sessions =
         seen.operations.iter().map(|operation| operation.session).max().map_or(0, |last| last.0 + 1);
-    let names = (0..sessions).map(|session| seen.session_name(SessionId(session)).into_owned());
-    (names.collect(), seen.operations.iter().take(DRAWN).map(|operation| draw(seen, operation)).collect())
+    (0..sessions).map(|session| seen.session_name(SessionId(session)).into_owned()).collect()
 }
 
 fn short(seen: &Observations, operation: &Observation) -> String {
@@ -371,6 +395,7 @@ fn draw(seen: &Observations, operation: &Observation) -> DrawnOperation {
         Outcome::Unknown => texts::unknown(asked),
     };
     DrawnOperation {
+        number: operation.id.0,
         interval: netsplit_checkers::interval_text(seen, operation),
         session: operation.session.0,
         key,

@@ -1,13 +1,13 @@
 //! The page that checks a history from a file. It shows the operations, the result for each model, and the witness.
 
 mod options;
+mod picture;
 pub(crate) mod texts;
 
 use netsplit_checkers::VerdictKind;
 use netsplit_checkers::formats::Format;
 use netsplit_experiments::history_check::CheckerResult;
-use netsplit_experiments::history_check::{AmbiguousTable, CheckedHistory, ColumnChoice, DrawnOperation};
-use netsplit_geometry::text_width;
+use netsplit_experiments::history_check::{AmbiguousTable, CheckedHistory, ColumnChoice};
 use netsplit_lab::history_check::History;
 use netsplit_sim::collections::sorting::InOrder;
 use web_sys::{DragEvent, File};
@@ -17,12 +17,7 @@ use crate::widgets::files::{all_of, read_all, several_files};
 use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
-use crate::widgets::shapes::px;
 use crate::widgets::terms::linked;
-use crate::widgets::timeline::{Scale, Timeline};
-
-const SHOWN: usize = 120;
-const SCALE: Scale = Scale { names: 48.0, begin: 44.0, lane: 34.0, column: 50.0, at: 0.5, rest: 1.0 };
 
 #[component]
 pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
@@ -122,7 +117,7 @@ fn report(opened: &CheckedHistory, history: &History, handle: &Handle) -> Html {
                 }
             </div>
             <p class="small">{ if opened.untimed { texts::UNTIMED_BARS } else { texts::BARS } }</p>
-            { operations_of(opened, history) }
+            { picture::operations(opened, history) }
             { results(texts::SATISFIED, opened, history, handle, VerdictKind::Holds) }
         </>
     }
@@ -142,12 +137,12 @@ fn results(
     html! {
         <>
             <h2>{ heading }</h2>
-            <ul class="lamps" aria-label={heading}>{ for of.map(|verdict| self::verdict(verdict, history, handle)) }</ul>
+            <ul class="lamps" aria-label={heading}>{ for of.map(|verdict| self::verdict(verdict, opened, history, handle)) }</ul>
         </>
     }
 }
 
-fn verdict(verdict: &CheckerResult, history: &History, handle: &Handle) -> Html {
+fn verdict(verdict: &CheckerResult, opened: &CheckedHistory, history: &History, handle: &Handle) -> Html {
     let (name, state) = (verdict.name.clone(), verdict.kind.name());
     let chosen = name == history.model();
     // A caveat on a model that holds must not wait for a click.
@@ -161,61 +156,10 @@ fn verdict(verdict: &CheckerResult, history: &History, handle: &Handle) -> Html 
                 { result_icon(verdict.kind) }
                 <span class="title">{ verdict.title.clone() }</span><span class="state">{ state }</span>
             </button>
-            if is_open && !verdict.sentence.is_empty() { <div class="witness"><p>{ verdict.sentence.clone() }</p></div> }
+            if is_open && !verdict.sentence.is_empty() {
+                <div class="witness">{ picture::proof(opened, verdict) }<p>{ verdict.sentence.clone() }</p></div>
+            }
         </li>
-    }
-}
-
-/// Draws the operations. For a long history, draws only those around the witness.
-fn operations_of(opened: &CheckedHistory, history: &History) -> Html {
-    let verdict = opened.verdicts.iter().find(|verdict| verdict.name == history.model());
-    let lit = verdict.map_or(&[][..], |verdict| &verdict.operations);
-    let is_shown = |drawn: &DrawnOperation| history.key().is_empty() || drawn.key == history.key();
-    let mut shown: Vec<(u32, &DrawnOperation)> =
-        (0..).zip(&opened.drawn).filter(|(_, drawn)| is_shown(drawn)).collect();
-    let all = shown.len();
-    let mut note = String::new();
-    if all > SHOWN {
-        note = texts::some_drawn(SHOWN, all);
-        // Ends soon after the witness; without one, shows the beginning.
-        let last = lit.iter().max().and_then(|op| shown.iter().rposition(|(number, _)| number <= op));
-        let end = last.map_or(SHOWN, |last| (last + 1 + SHOWN / 4).clamp(SHOWN, all));
-        shown = shown[end - SHOWN..end].to_vec();
-    } else if opened.drawn.len() < opened.operations as usize {
-        note = texts::first_drawn(opened.drawn.len());
-    }
-    let drawn: Vec<&DrawnOperation> = shown.iter().map(|(_, drawn)| *drawn).collect();
-    let timeline = Timeline::of(&SCALE, &opened.sessions, &drawn);
-    let bars = shown.iter().map(|(number, drawn)| bar(&timeline, drawn, lit.contains(number))).collect();
-    html! {
-        <>
-            { timeline.draw(texts::OPERATIONS, None, bars) }
-            if !note.is_empty() { <p class="small">{ note }</p> }
-        </>
-    }
-}
-
-fn bar(timeline: &Timeline<'_>, drawn: &DrawnOperation, lit: bool) -> Html {
-    let [from, to, y] = timeline.bar(drawn);
-    let spoken = format!("{}: {} ({})", timeline.name(drawn.session), drawn.text, drawn.interval);
-    // Text that does not fit is in the title.
-    let fits = |text: &&String| text_width(text, 11.0) < to - from - 6.0;
-    let label = [&drawn.text, &drawn.short].into_iter().find(fits);
-    let point = drawn.point.map(|point| (timeline.place(point) + SCALE.column / 2.0).clamp(from, to));
-    let width = (to - from).max(6.0);
-    let class = classes!(
-        "op",
-        drawn.is_read.then_some("read"),
-        (!drawn.known).then_some("unknown"),
-        lit.then_some("lit")
-    );
-    html! {
-        <g {class} role="img" aria-label={spoken.clone()} data-lit={lit.to_string()}>
-            <title>{ spoken }</title>
-            <rect x={px(from)} y={px(y - 10.0)} width={px(width)} height="20" rx="3" />
-            if let Some(label) = label { <text x={px(from + width / 2.0)} y={px(y + 4.0)}>{ label.clone() }</text> }
-            if let Some(x) = point { <circle class="point" cx={px(x)} cy={px(y - 10.0)} r="3" /> }
-        </g>
     }
 }
 

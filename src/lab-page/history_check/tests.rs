@@ -34,15 +34,36 @@ fn a_history_is_read_checked_and_drawn() {
     assert!(html.contains("<option value=\"x\">") && html.contains("<option value=\"y\">"));
     lab.history.choose_key("y".to_owned());
     let (mut lab, html) = picture(lab, "history");
-    assert_eq!(values(&html, "data-lit").len(), 2);
-    // An invalid file is explained, and the open history stays open.
+    assert_eq!(values(html.split_once("aria-label=\"Operations\"").unwrap().1, "data-lit").len(), 2);
+    // An invalid file is explained, and the previous file's results go away.
     workers.take(lab.dispatch(To::A, &|lab, _| {
         lab.history.open_file(&mut lab.workspace.out, "wrong.txt", Ok("hello".to_owned()));
     }));
     workers.all(&mut lab);
     let html = picture(lab, "history").1;
     assert!(html.contains("wrong.txt: line 1: expected a history"));
-    assert!(html.contains("example.jsonl") && !html.contains("Checking"));
+    assert!(!html.contains("example.jsonl") && !html.contains("Checking") && !html.contains("data-verdict"));
+}
+
+#[test]
+fn the_proof_is_drawn_with_its_labels_wherever_it_is_in_a_long_history() {
+    let mut rows = vec!["a,write,balance,100".to_owned(), "a,write,balance,50".to_owned()];
+    rows.extend((0..2_300).map(|value| format!("b,write,other,{}", 1_000 + value)));
+    rows.push("c,read,balance,100".to_owned());
+    let rows: Vec<String> =
+        (0..).zip(rows).map(|(at, row)| format!("{},{},{row}", 3 * at, 3 * at + 1)).collect();
+    let html = dropped("a.csv", &format!("start,end,client,op,key,value\n{}", rows.join("\n")));
+    let (proof, all) = html.split_once("aria-label=\"Operations\"").unwrap();
+    for (picture, count) in [(proof, 3..=3), (all, 60..=120)] {
+        let bars: Vec<&str> = picture.split("<g ").filter(|bar| bar.contains("data-lit")).collect();
+        let lit = bars.iter().filter(|bar| bar.contains("data-lit=\"true\""));
+        let labels: Vec<&str> =
+            lit.map(|bar| bar.split_once("</text>").unwrap().0.rsplit('>').next().unwrap()).collect();
+        assert_eq!(labels, ["balance = 100", "balance = 50", "balance: 100"]);
+        assert!(count.contains(&bars.len()), "{}", bars.len());
+        assert!(bars.iter().all(|bar| values(bar, "width")[0].parse::<f64>().unwrap() > 70.0));
+    }
+    assert!(html.contains("of 2,303 operations are drawn") && html.contains("red outline"));
 }
 
 #[test]

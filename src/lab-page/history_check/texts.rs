@@ -38,6 +38,7 @@ texts! {
     BARS = "Each bar runs from request to response. Only the order matters, not the length. A dashed bar has an unknown \
         outcome. If the history is linearizable, dots show when each operation may have taken effect.";
     SATISFIED = "Satisfied";
-    some_drawn(some, all) = "{some} of {all} operations are drawn, but all were checked.";
-    first_drawn(count) = "Only the first {count} operations are drawn, but all were checked.";
+    some_drawn(some, all) = "{some} of {all} are drawn, but all were checked.";
+    PROOF = "The operations that violate this model";
+    outlined(model) = "Together, the bars with a red outline violate “{model}”.";
 }

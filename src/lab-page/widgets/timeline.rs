@@ -22,22 +22,36 @@ pub(crate) struct Timeline<'a> {
     names: &'a [String],
     lanes: Vec<u32>,
     events: Vec<u64>,
+    /// The x of each event, and then that of the column after the last one.
+    places: Vec<f64>,
 }
 
 impl<'a> Timeline<'a> {
-    pub(crate) fn of(scale: &'a Scale, names: &'a [String], shown: &[&DrawnOperation]) -> Self {
+    /// `room` gives the least width of an operation's bar.
+    pub(crate) fn of(
+        scale: &'a Scale,
+        names: &'a [String],
+        shown: &[&DrawnOperation],
+        room: impl Fn(&DrawnOperation) -> f64,
+    ) -> Self {
         let mut events: Vec<u64> =
             shown.iter().flat_map(|drawn| [Some(drawn.call), drawn.end]).flatten().collect();
         events.put_in_order();
         let mut lanes: Vec<u32> = shown.iter().map(|drawn| drawn.session).collect();
         lanes.put_in_order();
         lanes.dedup();
-        Self { scale, names, lanes, events }
+        let column = |event: u64| events.partition_point(|other| *other < event);
+        let mut places = vec![scale.names + scale.column * scale.at];
+        for next in 1..=events.len() {
+            let ending = shown.iter().filter(|drawn| drawn.end.map_or(events.len(), column) == next);
+            let ends = ending.filter_map(|drawn| Some(places.get(column(drawn.call))? + room(drawn)));
+            places.push(ends.fold(places[next - 1] + scale.column, f64::max));
+        }
+        Self { scale, names, lanes, events, places }
     }
 
     pub(crate) fn place(&self, event: u64) -> f64 {
-        let column = self.events.partition_point(|other| *other < event) as f64;
-        self.scale.names + self.scale.column * (self.scale.at + column)
+        self.places[self.events.partition_point(|other| *other < event)]
     }
 
     /// The left end of a bar, its right end, and the middle of its lane.
@@ -56,7 +70,7 @@ impl<'a> Timeline<'a> {
     }
 
     fn width(&self) -> f64 {
-        self.scale.names + self.scale.column * (self.events.len() as f64 + self.scale.rest)
+        self.places[self.events.len()] + self.scale.column * (self.scale.rest - self.scale.at)
     }
 
     /// Draws the lanes and bars. If `whole` is given, screen readers get that summary instead of each bar.

@@ -85,7 +85,7 @@ impl History {
         let (size, most) = ((bytes / f64::from(1 << 20)).ceil(), FILE_BYTES >> 20);
         let is_small = bytes <= FILE_BYTES as f64;
         if !is_small {
-            self.problem = texts::file_too_large(name, size, most);
+            self.refuse(texts::file_too_large(name, size, most));
         }
         is_small
     }
@@ -108,8 +108,13 @@ impl History {
                 self.files = files;
                 self.check(out);
             }
-            Err(why) => self.problem = why,
+            Err(why) => self.refuse(why),
         }
+    }
+
+    /// Also closes the previous history, whose results would seem to be those of the refused file.
+    fn refuse(&mut self, why: String) {
+        (self.opened, self.unclear, self.files, self.problem) = (None, None, Vec::new(), why);
     }
 
     /// Sets the column of the table that holds the field with the index `asked`.
@@ -157,11 +162,12 @@ impl History {
             }
             Report::Unclear(unclear) => {
                 let announcement = texts::which_column(&unclear.name);
-                self.unclear = Some(unclear);
+                (self.opened, self.unclear) = (None, Some(unclear));
                 announcement
             }
             Report::Failed(why) => {
                 self.shows_options |= names_option(&why);
+                self.opened = None;
                 self.problem.clone_from(&why);
                 why
             }

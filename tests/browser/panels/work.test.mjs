@@ -268,6 +268,14 @@ test('histories of other systems are opened and judged', async () => {
   ));
   await page.locator('[data-control="history-file"]').setInputFiles(logs);
   await page.locator('.judging [data-verdict="linearizable"][data-state="holds"]').waitFor();
+  // The browser decodes a file as the command does.
+  const door = 'client,start,end,op,key,value\nada,1,2,write,Tür,5\nbo,3,4,read,Tür,\n';
+  const choose = (name, buffer) => control(page, 'history-file').setInputFiles({ name, mimeType: 'text/csv', buffer });
+  await choose('wide.csv', Buffer.from(`\ufeff${door}`, 'utf16le').swap16());
+  await page.locator('.witness .op.lit text', { hasText: 'Tür = 5' }).waitFor();
+  await choose('latin.csv', Buffer.from(door, 'latin1'));
+  await page.locator('.judging .problem', { hasText: 'Save it as UTF-8' }).waitFor();
+  assert.equal(await page.locator('.judging [data-verdict]').count(), 0);
   assertClean(page);
   await closePage(page);
 });

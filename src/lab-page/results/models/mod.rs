@@ -186,7 +186,7 @@ fn card(models: &Models, model: &Model, handle: &Handle) -> Html {
 
 fn tiny(model: &Model, found: Option<&CheckerResult>) -> Html {
     let (sessions, drawn) = history_check::drawn(&model.observations());
-    let timeline = Timeline::of(&TINY, &sessions, &drawn.iter().collect::<Vec<_>>());
+    let timeline = Timeline::of(&TINY, &sessions, &drawn.iter().collect::<Vec<_>>(), |_| 0.0);
     let sentence = found.map_or("", |found| &found.sentence).to_owned();
     let bars = drawn.iter().enumerate().map(|(number, drawn)| {
         let [from, to, y] = timeline.bar(drawn);
