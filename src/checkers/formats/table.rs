@@ -188,7 +188,7 @@ pub(super) fn add(builder: &mut Builder, text: &str, columns: Columns) -> Result
     Ok(Timing { scale: Clock::scale(table.clock), intervals: table.intervals })
 }
 
-/// What was expected instead, if a row was damaged when it was saved.
+/// The error message for a row that was damaged when it was saved.
 fn damage(columns: &Columns, row: &Row<'_>) -> Option<String> {
     if let Some(damage) = row.damage {
         Some(damage.to_owned())

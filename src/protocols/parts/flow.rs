@@ -194,7 +194,7 @@ struct Batch {
     newest: u64,
 }
 
-/// What to resend to a node.
+/// The kind of resend that is due for a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Resend {
     Nothing,

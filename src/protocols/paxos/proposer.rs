@@ -189,7 +189,7 @@ impl Paxos {
         }
     }
 
-    /// Whether so many acceptors are working through a queue that a new attempt could only take longer.
+    /// Whether too many acceptors have a backlog for a new attempt to finish sooner.
     fn waits_for_queues(&self, attempt: &Attempt, context: &Context<'_, Self>) -> bool {
         let is_queued = |node: &NodeId| {
             !attempt.agreed.contains(*node)

@@ -262,7 +262,7 @@ impl PrimaryBackup {
                     self.ship_backlog(from, context);
                 }
             }
-            // What the backup asks for may still be on its way. If it isn't, the backup will ask again.
+            // The entries that the backup asks for may still be in flight. If they aren't, the backup will ask again.
             Next::From(_) | Next::Base { .. }
                 if peer.requested == Some(next) && is_congested(from, self.settings.resend, context)
                     || peer.has_long_pipeline() && peer.window.is_new(context.monotonic_clock()) => {}

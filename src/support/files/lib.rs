@@ -1,4 +1,4 @@
-//! What all readers and writers of files share: turning bytes into [`text`], and [`csv`].
+//! Turns the bytes of a file into [`text`], and reads and writes [`csv`].
 
 pub mod csv;
 pub mod text;

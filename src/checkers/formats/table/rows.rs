@@ -17,7 +17,7 @@ pub(super) struct Row<'t> {
     pub(super) cells: Vec<Cow<'t, str>>,
     /// Whether the first cell is in quotes.
     pub(super) is_quoted: bool,
-    /// What was expected instead, if its quotes show that it is damaged.
+    /// The error message, if its quotes show that it is damaged.
     pub(super) damage: Option<&'static str>,
 }
 

@@ -53,7 +53,7 @@ impl Clock {
         }
     }
 
-    /// What was expected instead of a text that isn't an [instant](Self::instant).
+    /// The error message for a text that isn't an [instant](Self::instant).
     pub(super) fn expected(self, found: &str) -> String {
         let expected = match self {
             Self::Dates { has_zone: true, line } if is_date(found) => texts::with_zone(line),

@@ -100,7 +100,7 @@ struct Style {
     /// What the unfamiliar error means, if there is one.
     meaning: Option<ErrorMeaning>,
     has_odd_missing: bool,
-    /// What precedes the operations: a table's comment, or a marker among events.
+    /// Whether a comment or a marker precedes the operations.
     has_preamble: bool,
     /// Whether a table quotes every cell, and has a column that is full of separators.
     is_quoted: bool,
