@@ -17,6 +17,8 @@ pub struct Supervision {
     pub timeout: Span,
     /// Whether the controller acts on its suspicions. Otherwise it waits for an operator.
     pub is_automatic: bool,
+    /// Whether the leader may refuse a write that it would accept at another time.
+    pub may_refuse: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

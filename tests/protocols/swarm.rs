@@ -327,3 +327,13 @@ fn a_restarted_primary_needs_its_backups_for_reads() {
     let subject = Subject::from(&netsplit_protocols::PRIMARY_BACKUP);
     assert_eq!(netsplit_tests::liveness::failures(&subject, [24, 32].into_iter()).0, [""; 0]);
 }
+
+#[test]
+fn a_handover_does_not_rerun_a_forwarded_write_that_was_refused() {
+    let mut subjects = netsplit_tests::membership_trials::subjects();
+    subjects.extend(netsplit_tests::session_trials::subjects());
+    for (name, seed) in [("ring with in_sync on", 664), ("ring with in_sync on, sessions", 865)] {
+        let (_, subject) = subjects.iter().find(|(other, _)| other == name).unwrap();
+        assert_eq!(Trial::new(subject, seed).report(subject).broken, [], "{name}");
+    }
+}

@@ -70,6 +70,7 @@ impl Portable for Chain {
     fn supervision(settings: &Settings) -> Option<Supervision> {
         let Settings { repair, suspect_after, .. } = *settings;
         (repair != Repair::Off).then_some(Supervision {
+            may_refuse: false,
             rule: Rule::Chain,
             heartbeat: Span(suspect_after.0 / 4),
             timeout: suspect_after,

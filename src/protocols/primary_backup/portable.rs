@@ -24,7 +24,7 @@ use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::sharding::Membership;
 
 use super::disk::{Disk, Epoch};
-use super::{PrimaryBackup, Role, Settings, retries};
+use super::{PrimaryBackup, Role, Settings, WithoutMajority, retries};
 use crate::parts::pieces::Piece;
 use crate::portable::{Parcels, Part, Portable};
 use crate::prelude::*;
@@ -118,6 +118,8 @@ impl Portable for PrimaryBackup {
             heartbeat: settings.heartbeat,
             timeout: settings.suspect_after,
             is_automatic: settings.fails_over(),
+            may_refuse: settings.in_sync && settings.min_in_sync > 1
+                || settings.without_majority == WithoutMajority::StepsDown,
         })
     }
 

@@ -101,7 +101,7 @@ pub struct Sharded {
     /// Work that waits for its shard to be ready here, and whether it comes from a client directly.
     held: Vec<(Job, bool)>,
     /// The requests that this node's replicas are executing.
-    running: OrderedMap<OpId, (ShardId, Job)>,
+    running: OrderedMap<OpId, routing::Running>,
     /// Queries that this node has to answer.
     queries: OrderedMap<QueryId, Query>,
     /// Responses to parts of queries, sent at the end of the handler.

@@ -11,6 +11,15 @@ use super::message::{Job, Message, asking_node};
 use super::{Flaw, HELD, Note, RUNNING, Refusal, Sharded, sessions};
 use crate::prelude::*;
 
+/// A request that this node's replica got, and hasn't responded to.
+#[derive(Clone)]
+pub(super) struct Running {
+    shard: ShardId,
+    job: Job,
+    /// The leader responds to a forwarded request directly, so this node wouldn't know that it was refused.
+    may_be_refused: bool,
+}
+
 #[watched]
 impl Sharded {
     /// Executes a job here if this node holds its key, and otherwise routes it to a node that does.
@@ -198,7 +207,9 @@ impl Sharded {
                 Some(_) => Job::Parts(vec![request], SessionToken::from_token(token.as_ref())),
                 None => Job::One { request, token: token.clone() },
             };
-            self.running.insert(request.op, (shard, job));
+            let may_be_refused = self.supervision().is_some_and(|supervision| supervision.may_refuse)
+                && self.passes_on(request.call, request.level);
+            self.running.insert(request.op, Running { shard, job, may_be_refused });
             if self.running.len() > RUNNING {
                 self.running.pop_first();
             }
@@ -229,15 +240,15 @@ impl Sharded {
     /// applied, so its outcome is unknown instead, unless the protocol deduplicates retries.
     pub(super) fn take_back(&mut self, shard: ShardId, context: &mut Context<'_, Self>) {
         let at_work: Vec<OpId> =
-            self.running.iter().filter(|(_, (of, _))| *of == shard).map(|(&op, _)| op).collect();
+            self.running.iter().filter(|(_, running)| running.shard == shard).map(|(&op, _)| op).collect();
         for op in at_work {
-            let Some((_, job)) = self.running.remove(&op) else { continue };
+            let Some(Running { job, may_be_refused, .. }) = self.running.remove(&op) else { continue };
             let read = |request: &Request| matches!(request.call, Call::Read { .. });
             let harmless = match &job {
                 Job::One { request, .. } => read(request),
                 Job::Parts(parts, _) => parts.iter().all(read),
             };
-            if harmless || self.remembers {
+            if harmless || self.remembers && !may_be_refused {
                 self.hold(job, false, context);
             } else {
                 self.give_up(job, &Answer::Unknown(Refusal::ShardReplaced.reason()), context);
