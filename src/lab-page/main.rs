@@ -4,41 +4,20 @@
 //! the lab and runs the frame loop. [`browser`] wraps the browser's APIs. Every other folder draws the feature of the same
 //! name in `netsplit-lab`. The deployed site loads most protocols and tools on demand: see [`shell::modules`].
 
-mod all_modes;
-mod assignments;
-mod browser;
-mod charts;
+mod check;
 mod compare;
-pub(crate) mod fault_search;
-mod follow;
-mod guided;
-mod history_check;
-mod jobs;
-mod load;
+mod design;
+mod explain;
+mod inspect;
 mod map;
-mod membership;
-mod pin;
-mod playback;
-mod present;
 mod results;
-mod ring;
-mod script;
-mod setup;
-pub(crate) mod sharding;
-mod share;
 mod shell;
-mod stepper;
-#[cfg(not(target_arch = "wasm32"))]
-mod stills;
-mod trade;
-mod unfinished;
-mod views;
-mod watch;
-mod widgets;
+mod state;
+mod teach;
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
-    stills::main()
+    shell::stills::main()
 }
 
 #[cfg(target_arch = "wasm32")]
@@ -54,7 +33,7 @@ fn start_in_browser() {
     if web_sys::window().is_none() {
         return js_sys::futures::spawn_local(shell::modules::start_worker());
     }
-    browser::platform::show_panics();
+    state::browser::platform::show_panics();
     js_sys::futures::spawn_local(async {
         let arrival = shell::arrival::Arrival::prepare().await;
         let root = gloo::utils::document().get_element_by_id("app").expect("the lab’s page has #app");

@@ -13,7 +13,7 @@ use std::{env, fs};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-#[path = "examples/checksum.rs"]
+#[path = "state/examples/checksum.rs"]
 mod checksum;
 
 const LIST: &str = "../../static/examples.toml";

@@ -11,46 +11,23 @@
 //!
 //! `docs/develop/architecture.md` says what belongs in which folder.
 
-pub mod all_modes;
-pub mod assignments;
-pub mod charts;
+pub mod check;
 pub mod compare;
-pub mod examples;
-pub mod fault_search;
-pub mod follow;
-pub mod geometry;
-pub mod guided;
-pub mod history_check;
-pub mod jobs;
-pub mod load;
+pub mod design;
+pub mod explain;
+pub mod inspect;
 pub mod map;
-pub mod membership;
-pub mod on_demand;
-pub mod page;
-pub mod pin;
-pub mod playback;
-pub mod present;
 pub mod results;
-pub mod run;
-pub mod setup;
-pub mod sharding;
-pub mod share;
 pub mod shell;
-pub mod stepper;
-pub mod story;
+pub mod state;
+pub mod teach;
 mod texts;
-pub mod trade;
-pub mod unfinished;
-pub mod views;
-pub mod watch;
-pub mod worker;
-pub mod workspace;
 
 pub use netsplit_scenario::describe;
 pub use netsplit_scenario::describe::{queries, units};
 pub use netsplit_scenes::markup;
 
-pub use page::effect::{Effect, Theme};
-pub use page::route::Route;
-pub use run::side::Side;
 pub use shell::{Lab, Preferences, To};
+pub use state::page::effect::{Effect, Theme};
+pub use state::page::route::Route;
+pub use state::run::side::Side;

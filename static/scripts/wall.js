@@ -1,4 +1,4 @@
-// A drawn scene as a slide of a presentation, in a frame of the lab (src/lab-page/present/scene.rs). The lab decides what the
+// A drawn scene as a slide of a presentation, in a frame of the lab (src/lab-page/teach/present/scene.rs). The lab decides what the
 // clicker does, whichever of the two has the focus, and hears when the scene is through.
 (() => {
   'use strict';

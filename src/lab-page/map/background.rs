@@ -1,13 +1,13 @@
 //! The background: the map of the world, the sides of a partition, and the cards of the sites.
 
-use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::layout::cards::{SIGN, SiteCard};
 use netsplit_lab::map::layout::tiles::COUNT_LINE;
 use netsplit_lab::map::picture::{Ghost, MapPicture};
+use netsplit_lab::state::geometry::{Point, Rect};
 
-use crate::browser::platform::{element_id, file_address};
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::{circle, line, path, px, rect, text};
+use crate::state::browser::platform::{element_id, file_address};
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::{circle, line, path, px, rect, text};
 
 /// Sides share these tints, because a rift separates them anyway.
 const TINTS: [&str; 3] = ["land side-0", "land side-1", "land side-2"];

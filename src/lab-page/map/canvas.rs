@@ -3,10 +3,10 @@
 use std::f64::consts::TAU;
 
 use gloo::utils::window;
-use netsplit_lab::geometry::{Point, Size};
 use netsplit_lab::map::dots::{self, DotImage};
 use netsplit_lab::map::flights::Flight;
 use netsplit_lab::map::pen::{BAD, COLOURS, Colour, INK, PAPER, Pen};
+use netsplit_lab::state::geometry::{Point, Size};
 use wasm_bindgen::{Clamped, JsCast};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 

@@ -1,18 +1,18 @@
 //! A client on the map: its face, its name, and its problem, its latencies, or a value that it wrote or read.
 
-use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::health::Trouble;
 use netsplit_lab::map::layout::detail::{CLIENT_LINES, FACE_ROOM, text_width};
 use netsplit_lab::map::picture::{ClientMark, MapPicture};
+use netsplit_lab::state::geometry::{Point, Rect};
 
 use super::client_card::send_button;
 use super::portrait::portrait;
 use super::{menu_button, texts};
-use crate::browser::platform::element_id;
-use crate::widgets::lazy::SHARDING;
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::{px, rect, translate};
-use crate::widgets::value_tile::{self, side_by_side};
+use crate::state::browser::platform::element_id;
+use crate::state::widgets::lazy::SHARDING;
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::{px, rect, translate};
+use crate::state::widgets::value_tile::{self, side_by_side};
 
 const FACE: f64 = 23.0;
 const CORNER: f64 = 16.0;

@@ -1,20 +1,20 @@
 //! A client while a key is watched: the values that it wrote and read, its cache, and its two buttons.
 
 use netsplit_geometry::{shortened, text_width};
-use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::health::Trouble;
 use netsplit_lab::map::layout::watching::{CACHE_ROW, client_card};
 use netsplit_lab::map::picture::ClientMark;
 use netsplit_lab::map::picture::values::{CacheMark, ClientValues, send_hook};
-use netsplit_lab::run::values::Look;
+use netsplit_lab::state::geometry::{Point, Rect};
+use netsplit_lab::state::run::values::Look;
 use netsplit_sim::history::Call;
 
 use super::portrait::portrait;
 use super::{menu_button, texts};
-use crate::browser::platform::element_id;
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::{fitted, rect, text, translate};
-use crate::widgets::value_tile::{side_by_side, width};
+use crate::state::browser::platform::element_id;
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::{fitted, rect, text, translate};
+use crate::state::widgets::value_tile::{side_by_side, width};
 
 const TILE: f64 = 28.0;
 const MARGIN: f64 = 8.0;

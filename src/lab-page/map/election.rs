@@ -2,15 +2,15 @@
 
 use std::f64::consts::TAU;
 
-use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::layout::detail::Detail;
 use netsplit_lab::map::picture::MapPicture;
 use netsplit_lab::map::picture::election::{HELD_HEIGHT, Ring, Slot, StepNumber, Tally, VoteArrow};
+use netsplit_lab::state::geometry::{Point, Rect};
 
 use super::node::{self, CENTRE, CHECK, CROWN};
 use super::texts;
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::{circle, line, message, path, px, rect, symbol, text, translate};
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::{circle, line, message, path, px, rect, symbol, text, translate};
 
 const MINUS: &str = "M-10 0h20";
 const MOST_DISCS: usize = 9;

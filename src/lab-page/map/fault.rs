@@ -1,11 +1,11 @@
 //! A fault's tag on the map: an icon and a few words, joined to its node or link by a line.
 
-use netsplit_lab::geometry::Point;
 use netsplit_lab::map::picture::{FaultKind, FaultTag, TAG_FONT_SIZE, TAG_HEIGHT};
+use netsplit_lab::state::geometry::Point;
 
 use super::texts;
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::{fitted, line, rect, symbol, translate};
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::{fitted, line, rect, symbol, translate};
 
 const CLOCK: &str = "M0-6.5a6.5 6.5 0 1 0 .01 0zM0-3.5v3.5l2.5 2";
 const DISK: &str = "M-6-4a6 2.2 0 1 0 12 0a6 2.2 0 1 0-12 0v8a6 2.2 0 0 0 12 0v-8";

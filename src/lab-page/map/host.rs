@@ -6,17 +6,17 @@ use std::rc::Rc;
 use gloo::events::EventListener;
 use netsplit_lab::map::flights::Flight;
 use netsplit_lab::map::picture::MapPicture;
-use netsplit_lab::workspace::links::hex;
+use netsplit_lab::state::workspace::links::hex;
 use web_sys::{Element, HtmlCanvasElement};
 
 use super::input;
-use crate::browser::diagram_input::{Watch, watch};
-use crate::browser::platform;
 use crate::map::MapView;
 use crate::map::canvas::Painter;
 use crate::map::menu::MenuView;
-use crate::widgets::lazy::SHARDING;
-use crate::widgets::prelude::*;
+use crate::state::browser::diagram_input::{Watch, watch};
+use crate::state::browser::platform;
+use crate::state::widgets::lazy::SHARDING;
+use crate::state::widgets::prelude::*;
 
 /// With more messages in flight, the labels of nodes and clients change on nearly every frame.
 const BUSY_FLIGHTS: usize = 150;
@@ -98,7 +98,7 @@ impl MapHost {
         html! {
             <MapView picture={picture.clone()} handle={handle.clone()} prefix={self.prefix} title={title.cloned().unwrap_or_default()}
                 canvas={self.canvas.clone()} ground={self.element.clone()} band={SHARDING.get().map(|code| (code.band)(&handle)).unwrap_or_default()}>
-                { crate::follow::map_layer(&handle) }
+                { crate::explain::follow::map_layer(&handle) }
                 if let Some(carried) = &self.carried {
                     <svg class="layer carried" viewBox={format!("0 0 {:.0} {:.0}", picture.size.width, picture.size.height)} aria-hidden="true">
                         { carried.clone() }</svg>

@@ -5,14 +5,14 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 use gloo::utils::document;
-use netsplit_lab::geometry::Point;
+use netsplit_lab::state::geometry::Point;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 
-use crate::browser::diagram_input::{self, listen};
-use crate::browser::pinch::{Moved, Pinch, ZOOM};
-use crate::browser::platform;
-use crate::widgets::prelude::*;
+use crate::state::browser::diagram_input::{self, listen};
+use crate::state::browser::pinch::{Moved, Pinch, ZOOM};
+use crate::state::browser::platform;
+use crate::state::widgets::prelude::*;
 
 struct MapEvents {
     element: Element,

@@ -1,11 +1,11 @@
 //! A link on the map, and its label.
 
-use netsplit_lab::geometry::{Curve, Point, Rect};
 use netsplit_lab::map::picture::{Cut, LimitMark, LinkMark};
+use netsplit_lab::state::geometry::{Curve, Point, Rect};
 
-use crate::browser::platform::element_id;
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::{circle, fitted, px, rect, symbol, text, translate};
+use crate::state::browser::platform::element_id;
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::{circle, fitted, px, rect, symbol, text, translate};
 
 const CROSS: &str = "M-7-7l14 14m0-14l-14 14";
 const DOTS: &str = "M0-5h.01M0 0h.01M0 5h.01";

@@ -3,13 +3,13 @@
 use std::mem::take;
 
 use gloo::utils::document;
-use netsplit_lab::assignments::refusals;
-use netsplit_lab::follow::Choice;
-use netsplit_lab::geometry::{Rect, Size};
+use netsplit_lab::design::setup::topology;
+use netsplit_lab::explain::follow::Choice;
 use netsplit_lab::map::menu::model::{Command, Item, Menu};
 use netsplit_lab::map::menu::placement;
-use netsplit_lab::setup::topology;
-use netsplit_lab::workspace::locks::{Lock, REASON};
+use netsplit_lab::state::geometry::{Rect, Size};
+use netsplit_lab::state::workspace::locks::{Lock, REASON};
+use netsplit_lab::teach::assignments::refusals;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::Endpoint;
 use netsplit_sim::setup::Position;
@@ -17,18 +17,18 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use super::texts;
-use crate::browser::platform::{element_id, map_scale};
-use crate::follow::texts as follow_texts;
-use crate::setup::controls::control_row;
-use crate::widgets::buttons::Press;
-use crate::widgets::dom::{set_lengths, use_drawn};
-use crate::widgets::fields::{name_field, typed};
-use crate::widgets::handle::act;
-use crate::widgets::icons::closer;
-use crate::widgets::prelude::*;
-use crate::widgets::select::options;
-use crate::widgets::tables::facts;
-use crate::widgets::texts::{FIXED_BY_ASSIGNMENT, MORE_CHOICES};
+use crate::design::setup::controls::control_row;
+use crate::explain::follow::texts as follow_texts;
+use crate::state::browser::platform::{element_id, map_scale};
+use crate::state::widgets::buttons::Press;
+use crate::state::widgets::dom::{set_lengths, use_drawn};
+use crate::state::widgets::fields::{name_field, typed};
+use crate::state::widgets::handle::act;
+use crate::state::widgets::icons::closer;
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::select::options;
+use crate::state::widgets::tables::facts;
+use crate::state::widgets::texts::{FIXED_BY_ASSIGNMENT, MORE_CHOICES};
 
 /// Takes the focus when it opens. Escape closes it.
 #[component]
@@ -108,7 +108,7 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<(Shown
                 { follow_first.unwrap_or_default() }
                 { menu.items.into_iter().map(|one| item(lab, one, handle)).collect::<Html>() }
                 { follow_last.unwrap_or_default() }
-                { crate::membership::menu_item(lab, target, handle).unwrap_or_default() }
+                { crate::design::membership::menu_item(lab, target, handle).unwrap_or_default() }
             </div>
             if let Some(why) = refusals::of_move(&lab.workspace, side, target) {
                 <div class="items">{ single("move", texts::MOVE_TO.to_owned(), why, true, Press::noop()) }</div>

@@ -23,15 +23,15 @@ mod values;
 
 use std::rc::Rc;
 
-use netsplit_lab::geometry::Point;
 use netsplit_lab::map::picture::{LABELLED_LINKS, MapPicture, MoveMark};
+use netsplit_lab::state::geometry::Point;
 
-use crate::browser::pinch::ZOOM;
 use crate::map::background::{ghost, ground};
-use crate::widgets::buttons::press;
-use crate::widgets::icons::{Icon, icon};
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::{self, px};
+use crate::state::browser::pinch::ZOOM;
+use crate::state::widgets::buttons::press;
+use crate::state::widgets::icons::{Icon, icon};
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::{self, px};
 use background::{pin, pin_head, site_card};
 use client::client;
 use link::link;

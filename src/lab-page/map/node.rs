@@ -1,20 +1,20 @@
 //! A node on the map: its disc with its state, its role, and the crown of a leader.
 
-use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::health::ReplicaState;
 use netsplit_lab::map::layout::cards::SIGN;
 use netsplit_lab::map::layout::detail::{BELOW_NAMELESS_DISC, Detail, Extent, text_width};
 use netsplit_lab::map::picture::{Housing, MapPicture, NodeMark, joined};
+use netsplit_lab::state::geometry::{Point, Rect};
 use netsplit_shards::load::{LABELLED_BAR, NodeLoad};
 use netsplit_shards::tile::Tile;
 use netsplit_shards_page::load;
 
 use super::{election, menu_button, summary, texts, values};
-use crate::browser::platform::element_id;
 use crate::map::background::card;
-use crate::widgets::lazy::SHARDING;
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::{circle, fitted, rect, symbol, text, translate};
+use crate::state::browser::platform::element_id;
+use crate::state::widgets::lazy::SHARDING;
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::{circle, fitted, rect, symbol, text, translate};
 
 pub(super) const CROWN: &str = "M-12 0l-2-15 8 7 6-10 6 10 8-7-2 15z";
 pub(super) const CHECK: &str = "M-9.5 0l7 7.5 12.5-15";

@@ -1,11 +1,11 @@
 //! A client's face in a disc. The disc has the colour of the client's state, which the client's label says in words.
 
-use netsplit_lab::geometry::Point;
 use netsplit_lab::map::picture::Portrait;
+use netsplit_lab::state::geometry::Point;
 use netsplit_scenes::faces::{self, CAST, MIDDLE, Mood, Part};
 
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::{circle, path, translate};
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::{circle, path, translate};
 
 /// The radius of a disc around a head at its own size.
 const RADIUS: f64 = 27.0;

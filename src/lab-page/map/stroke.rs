@@ -2,8 +2,8 @@
 
 use netsplit_lab::map::picture::StrokeMark;
 
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::{line, rect, text};
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::{line, rect, text};
 
 pub(super) fn layer(mark: &StrokeMark) -> Html {
     let counts = mark.counts.iter().flat_map(|(area, words)| {

@@ -1,14 +1,14 @@
 //! The protocol's own marks on the map: the lines below a node, the arrows of a chain, and the note about Byzantine nodes.
 
-use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::layout::detail::{Detail, SUMMARY_LINE, text_width};
 use netsplit_lab::map::picture::{
     ChainArrow, Emphasis, MapPicture, NodeMark, SummaryLine, TAG_FONT_SIZE, TAG_HEIGHT, ToleranceNote,
 };
+use netsplit_lab::state::geometry::{Point, Rect};
 
 use super::link::stroke;
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::{fitted, path, px, rect, symbol, translate};
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::{fitted, path, px, rect, symbol, translate};
 
 const PADLOCK: &str = "M-3.5-.5h7v5h-7zM-2-.5v-2a2 2 0 0 1 4 0v2";
 const PADLOCK_WIDTH: f64 = 11.0;

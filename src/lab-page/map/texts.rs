@@ -2,7 +2,7 @@
 
 use netsplit_texts::texts;
 
-pub(crate) use crate::widgets::texts::{ZOOM_IN_WITH_KEY, ZOOM_OUT_WITH_KEY};
+pub(crate) use crate::state::widgets::texts::{ZOOM_IN_WITH_KEY, ZOOM_OUT_WITH_KEY};
 
 texts! {
     A_MAJORITY = "a majority";

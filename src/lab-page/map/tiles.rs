@@ -1,15 +1,15 @@
 //! The nodes and clients of a sharded cluster: tiles, and labels of a fixed size.
 
-use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::layout::detail::text_width;
 use netsplit_lab::map::picture::{ClientLatency, ClientMark, NodeMark, joined};
+use netsplit_lab::state::geometry::{Point, Rect};
 use netsplit_shards::tile::label::{Align, Label};
 use netsplit_shards::tile::{Form, Tile};
 use netsplit_shards_page::tile::label;
 
 use super::portrait::portrait;
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::{px, translate};
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::{px, translate};
 
 /// The room for the face, and the margin at each end of a client's label.
 const ICON: f64 = 18.0;

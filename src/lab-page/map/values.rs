@@ -1,16 +1,18 @@
 //! The watched key on the map: its values at the nodes, its messages, and the quorums of its requests.
 
-use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::layout::detail::{Detail, text_width};
 use netsplit_lab::map::picture::values::{NodeValues, SetOutline, ValueArrow};
 use netsplit_lab::map::picture::{Housing, NodeMark};
-use netsplit_lab::run::values::ValueTile;
+use netsplit_lab::state::geometry::{Point, Rect};
+use netsplit_lab::state::run::values::ValueTile;
 use netsplit_sim::frame::Status;
 
 use super::texts;
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::{CROSS, circle, coordinates, fitted, message, path, symbol, text, translate};
-use crate::widgets::value_tile::{side_by_side, tile, width};
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::{
+    CROSS, circle, coordinates, fitted, message, path, symbol, text, translate,
+};
+use crate::state::widgets::value_tile::{side_by_side, tile, width};
 
 pub(super) fn at_node(mark: &NodeMark, shown: &NodeValues, detail: Detail) -> Html {
     let (is_single, radius) = (shown.tiles.len() == 1, detail.radius());

@@ -1,17 +1,17 @@
 //! The check results: the guarantees that have held so far, those that were violated, and the evidence.
 
 use netsplit_checkers::VerdictKind;
-use netsplit_lab::playback;
 use netsplit_lab::results::checks::CheckResult;
-use netsplit_lab::run::causes::Subject;
+use netsplit_lab::state::playback;
+use netsplit_lab::state::run::causes::Subject;
 use netsplit_scenario::Session;
 use netsplit_scenario::metrics::lost_writes::LossGroup;
 
 use super::texts;
 use crate::results::status::why_button;
-use crate::widgets::icons::result_icon;
-use crate::widgets::prelude::*;
-use crate::widgets::terms::word;
+use crate::state::widgets::icons::result_icon;
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::terms::word;
 
 pub(crate) const PANEL: PanelView = PanelView::new::<ResultsPanel>(Panel::RESULTS, texts::RESULTS_TAB);
 

@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::charts::visibility::strips;
+use netsplit_lab::inspect::charts::visibility::strips;
 use netsplit_lab::results::checks::{MetricRow, changed, highlighted_operations};
-use netsplit_lab::share::files;
+use netsplit_lab::teach::share::files;
 use netsplit_scenario::metrics::Series;
 
 use super::{queries, texts};
-use crate::charts::{ChartView, series};
-use crate::widgets::prelude::*;
-use crate::widgets::tables::head;
-use crate::widgets::translate_unless_number;
+use crate::inspect::charts::{ChartView, series};
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::tables::head;
+use crate::state::widgets::translate_unless_number;
 
 pub(crate) const PANEL: PanelView = PanelView::new::<MetricsPanel>(Panel::METRICS, texts::METRICS_TAB);
 

@@ -4,7 +4,7 @@ use netsplit_lab::queries;
 use netsplit_sim::history::Query;
 
 use super::texts;
-use crate::widgets::prelude::*;
+use crate::state::widgets::prelude::*;
 
 pub(super) fn list(lab: &Lab) -> Html {
     let history = lab.shown_run().session.cluster().history();

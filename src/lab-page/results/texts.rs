@@ -2,8 +2,8 @@
 
 use netsplit_texts::texts;
 
-use crate::widgets::panel::PanelTexts;
-pub(crate) use crate::widgets::texts::{METRIC, TRY_AGAIN};
+use crate::state::widgets::panel::PanelTexts;
+pub(crate) use crate::state::widgets::texts::{METRIC, TRY_AGAIN};
 
 texts! {
     GUARANTEES = "Guarantees";

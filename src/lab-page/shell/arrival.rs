@@ -2,14 +2,14 @@
 
 use gloo::events::EventListener;
 use gloo::utils::document;
-use netsplit_lab::page::downloads::Needs;
-use netsplit_lab::present::STORED_SCREEN;
-use netsplit_lab::{Route, setup, unfinished};
+use netsplit_lab::state::page::downloads::Needs;
+use netsplit_lab::teach::present::STORED_SCREEN;
+use netsplit_lab::{Route, design::setup, state::unfinished};
 
 use super::{modules, texts};
-use crate::browser::platform;
-use crate::widgets::lazy;
-use crate::widgets::prelude::*;
+use crate::state::browser::platform;
+use crate::state::widgets::lazy;
+use crate::state::widgets::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Arrival {

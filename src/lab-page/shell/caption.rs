@@ -1,7 +1,7 @@
 //! The line under the map: the latest event, and the button that inspects the selection.
 
 use super::texts;
-use crate::widgets::prelude::*;
+use crate::state::widgets::prelude::*;
 
 #[component]
 pub(crate) fn Caption(HandleProps { handle }: &HandleProps) -> Html {

@@ -1,14 +1,14 @@
 //! The result of a run: one headline, the meters or the table of two designs, and the buttons. The lab, slides, embeds and
 //! scenes all show this column.
 
-use netsplit_lab::page::emphasis::{plain, split_lead};
 use netsplit_lab::results::status::result::{Headline, Hold};
 use netsplit_lab::results::status::{Status, Tone};
+use netsplit_lab::state::page::emphasis::{plain, split_lead};
 
 use crate::results::meters::list;
 use crate::results::status::{self, marked, texts, use_repairs, use_speech};
-use crate::widgets::lazy::{self, SHARDING};
-use crate::widgets::prelude::*;
+use crate::state::widgets::lazy::{self, SHARDING};
+use crate::state::widgets::prelude::*;
 
 /// In characters. Longer texts get a smaller font.
 const SHORT_LEAD: usize = 24;

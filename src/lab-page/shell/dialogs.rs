@@ -1,18 +1,18 @@
 //! The help dialog and notices.
 
 use gloo::timers::callback::Interval;
-use netsplit_lab::page::announcer::Verbosity;
-use netsplit_lab::page::outbox::{Notice, Tone};
 use netsplit_lab::shell::Download;
+use netsplit_lab::state::page::announcer::Verbosity;
+use netsplit_lab::state::page::outbox::{Notice, Tone};
 use web_sys::{Element, HtmlDialogElement};
 
 use super::texts;
-use crate::widgets::buttons::press;
-use crate::widgets::dom::use_drawn;
-use crate::widgets::icons::{Icon, closer, icon};
-use crate::widgets::lazy;
-use crate::widgets::prelude::*;
-use crate::widgets::select::options;
+use crate::state::widgets::buttons::press;
+use crate::state::widgets::dom::use_drawn;
+use crate::state::widgets::icons::{Icon, closer, icon};
+use crate::state::widgets::lazy;
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::select::options;
 
 #[component]
 pub(crate) fn Notices(HandleProps { handle }: &HandleProps) -> Html {

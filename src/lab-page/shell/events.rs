@@ -3,21 +3,21 @@
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::Interval;
 use gloo::utils::window;
-use netsplit_lab::page::keystroke::MapKey;
-use netsplit_lab::playback::{self, bookmarks, branches};
-use netsplit_lab::workspace::saved_runs;
+use netsplit_lab::state::page::keystroke::MapKey;
+use netsplit_lab::state::playback::{self, bookmarks, branches};
+use netsplit_lab::state::workspace::saved_runs;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;
 
 use super::menus;
 use super::tabs::{self, Tab};
-use crate::browser::diagram_input::keystroke;
-use crate::browser::pinch::ZOOM;
-use crate::browser::{double_click, platform, touch};
-use crate::widgets::handle::Request;
-use crate::widgets::lazy;
-use crate::widgets::prelude::*;
-use crate::widgets::select::browsing;
+use crate::state::browser::diagram_input::keystroke;
+use crate::state::browser::pinch::ZOOM;
+use crate::state::browser::{double_click, platform, touch};
+use crate::state::widgets::handle::Request;
+use crate::state::widgets::lazy;
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::select::browsing;
 
 /// How often runs are stored, if they have changed. Encoding a run as a link takes a few milliseconds.
 const STORE_EVERY_MS: u32 = 3_000;

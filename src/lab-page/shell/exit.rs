@@ -1,10 +1,10 @@
 //! The header's way out of an assignment, grading, a scene or another page.
 
-use netsplit_lab::page::site_address;
 use netsplit_lab::shell::Exit;
+use netsplit_lab::state::page::site_address;
 
 use super::texts;
-use crate::widgets::prelude::*;
+use crate::state::widgets::prelude::*;
 
 pub(super) fn button(handle: &Handle) -> Html {
     let Some(exit) = handle.read().exit() else { return Html::default() };

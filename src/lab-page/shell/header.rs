@@ -1,15 +1,15 @@
 //! The lab's row below the site's header: the run's name, the way out of a mode, Reset, the examples, sharing, and a menu with the rest.
 
-use netsplit_lab::page::site_address;
 use netsplit_lab::results::reset;
+use netsplit_lab::state::page::site_address;
 
 use super::texts;
-use crate::widgets::buttons::phone_item;
-use crate::widgets::fields::name_field;
-use crate::widgets::icons::{Icon, icon};
-use crate::widgets::lazy;
-use crate::widgets::prelude::*;
-use crate::widgets::select::example_menu;
+use crate::state::widgets::buttons::phone_item;
+use crate::state::widgets::fields::name_field;
+use crate::state::widgets::icons::{Icon, icon};
+use crate::state::widgets::lazy;
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::select::example_menu;
 
 #[component]
 pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
@@ -39,7 +39,7 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
                 <button type="button" data-control="more" popovertarget="more" onclick={handle.press(|_, _| _ = lazy::wanted())}>{ texts::MORE }</button>
                 <div class="menu-more" id="more" popover="auto">
                     { for reset.map(|onclick| phone_item("more-reset", texts::RESET, onclick)) }
-                    if lab.page().has_tools() { { crate::load::menu_items(lab, handle) } }
+                    if lab.page().has_tools() { { crate::design::load::menu_items(lab, handle) } }
                     <button type="button" class="share-button" data-control="present" popovertarget="more" popovertargetaction="hide"
                         aria-expanded={presents.to_string()} onclick={handle.press(|lab, _| lab.present.toggle_preparing())}>
                         { texts::PRESENT }{ icon(Icon::PRESENT) }

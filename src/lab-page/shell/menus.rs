@@ -3,12 +3,12 @@
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
-use netsplit_lab::page::menu_keys::{Entry, MenuKeys};
+use netsplit_lab::state::page::menu_keys::{Entry, MenuKeys};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-use crate::browser::diagram_input::keystroke;
-use crate::widgets::prelude::*;
+use crate::state::browser::diagram_input::keystroke;
+use crate::state::widgets::prelude::*;
 
 /// Older browsers don't know `:popover-open`, and `:is` makes them ignore it.
 const OTHER_MENUS: &str = ".shard-card, .sd-menu, :is(:popover-open)";

@@ -17,6 +17,8 @@ pub(crate) mod modules;
 pub(crate) mod panels;
 pub(crate) mod scripting_code;
 pub(crate) mod sharding_code;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod stills;
 pub(crate) mod tabs;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -26,25 +28,25 @@ use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::{Interval, Timeout};
 use netsplit_lab::Route;
-use netsplit_lab::geometry::Size;
-use netsplit_lab::page::downloads::Needs;
-use netsplit_lab::page::effect::Effect;
-use netsplit_lab::page::outbox::Tone;
-use netsplit_lab::page::route::Embedded;
 use netsplit_lab::results::status::long_note;
 use netsplit_lab::shell::Download;
+use netsplit_lab::state::geometry::Size;
+use netsplit_lab::state::page::downloads::Needs;
+use netsplit_lab::state::page::effect::Effect;
+use netsplit_lab::state::page::outbox::Tone;
+use netsplit_lab::state::page::route::Embedded;
 use netsplit_scenario::Session;
 use netsplit_sim::frame::Status;
 use web_sys::Element;
 
-use crate::browser::platform;
-use crate::follow;
-use crate::load::ControlRow;
+use crate::design::load::ControlRow;
+use crate::design::setup::flaw;
+use crate::design::setup::headline::Headline;
+use crate::explain::follow;
+use crate::explain::stepper;
+use crate::explain::watch::WatchBar;
+use crate::explain::watch::rows::ClientRows;
 use crate::map::host::MapHost;
-use crate::playback::time_bar::{Moving, TimeBar};
-use crate::setup::flaw;
-use crate::setup::headline::Headline;
-use crate::share::{self, LockedLine, embed_caption, embed_foot};
 use crate::shell::announcer::LiveRegion;
 use crate::shell::arrival::Arrival;
 use crate::shell::caption::Caption;
@@ -52,12 +54,12 @@ use crate::shell::dialogs::Notices;
 use crate::shell::frame_rate::FrameRate;
 use crate::shell::header::Header;
 use crate::shell::tabs::Tabs;
-use crate::stepper;
-use crate::watch::WatchBar;
-use crate::watch::rows::ClientRows;
-use crate::widgets::handle::Request;
-use crate::widgets::lazy::{self, SCRIPTING, Services};
-use crate::widgets::prelude::*;
+use crate::state::browser::platform;
+use crate::state::playback::time_bar::{Moving, TimeBar};
+use crate::state::widgets::handle::Request;
+use crate::state::widgets::lazy::{self, SCRIPTING, Services};
+use crate::state::widgets::prelude::*;
+use crate::teach::share::{self, LockedLine, embed_caption, embed_foot};
 use events::BrowserEvent;
 
 const FRAME_BUDGET_MS: f64 = 6.0;
@@ -408,7 +410,9 @@ impl Shell {
 
     fn store(&self, key: &'static str, value: &str) {
         let is_stored = platform::store(key, value);
-        if key == netsplit_lab::present::STORED && !(is_stored && self.handle.read().present.is_saved()) {
+        if key == netsplit_lab::teach::present::STORED
+            && !(is_stored && self.handle.read().present.is_saved())
+        {
             self.handle.act(move |lab, _| {
                 lab.present.check_saved(&mut lab.workspace.out, platform::stored(key).unwrap_or_default());
             });

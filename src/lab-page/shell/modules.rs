@@ -5,17 +5,17 @@
 //! The build splits the program at the functions in this file. Code that is reached only through one of them goes into its
 //! module, so the first screen's code must not name that code. `make serve` builds one module, which has everything.
 
-use netsplit_lab::on_demand::has_scripting;
-use netsplit_lab::page::downloads::Needs;
-use netsplit_lab::workspace::saved_runs;
+use netsplit_lab::state::on_demand::has_scripting;
+use netsplit_lab::state::page::downloads::Needs;
+use netsplit_lab::state::workspace::saved_runs;
 use netsplit_protocols::on_demand;
 
 use super::tools::TOOLS;
 use super::{scripting_code, sharding_code};
-use crate::assignments;
-use crate::browser::platform;
-use crate::jobs::in_worker;
-use crate::widgets::lazy::{self, State};
+use crate::state::browser::platform;
+use crate::state::widgets::lazy::{self, State};
+use crate::state::worker::in_worker;
+use crate::teach::assignments;
 
 /// Makes the code of the first module available.
 pub(crate) fn provide_built_in() {

@@ -1,34 +1,34 @@
 //! Lists the tool panels, and frames the open one. To add a panel, declare its [`PanelView`] in its feature's folder, list it
 //! here, and give it a place in [`TABS`](super::tabs::TABS).
 
-use netsplit_lab::page::panels::PanelHeight;
+use netsplit_lab::state::page::panels::PanelHeight;
 use web_sys::Element;
 
 use super::caption::selection;
 use super::{tabs, texts};
-use crate::present::views::question_card;
-use crate::widgets::buttons::toggle;
-use crate::widgets::handle::act;
-use crate::widgets::icons::{Icon, button};
-use crate::widgets::prelude::*;
+use crate::state::widgets::buttons::toggle;
+use crate::state::widgets::handle::act;
+use crate::state::widgets::icons::{Icon, button};
+use crate::state::widgets::prelude::*;
+use crate::teach::present::views::question_card;
 
 pub(crate) const PANELS: &[PanelView] = &[
-    crate::views::node_state::PANEL,
-    crate::views::spacetime::PANEL,
-    crate::views::operations::PANEL,
-    crate::views::events::PANEL,
-    crate::views::code::PANEL,
-    crate::playback::bookmarks::PANEL,
+    crate::inspect::views::node_state::PANEL,
+    crate::inspect::views::spacetime::PANEL,
+    crate::inspect::views::operations::PANEL,
+    crate::inspect::views::events::PANEL,
+    crate::inspect::views::code::PANEL,
+    crate::state::playback::bookmarks::PANEL,
     crate::results::checks::PANEL,
     crate::results::models::PANEL,
     crate::results::metrics::PANEL,
-    crate::fault_search::PANEL,
-    crate::all_modes::PANEL,
-    crate::compare::PANEL,
-    crate::jobs::sweep::PANEL,
-    crate::setup::controls::PANEL,
-    crate::assignments::setting::PANEL,
-    crate::assignments::grading::PANEL,
+    crate::check::fault_search::PANEL,
+    crate::compare::all_modes::PANEL,
+    crate::compare::side_by_side::PANEL,
+    crate::compare::sweep::PANEL,
+    crate::design::setup::controls::PANEL,
+    crate::teach::assignments::setting::PANEL,
+    crate::teach::assignments::grading::PANEL,
 ];
 
 /// The panel to show, and all those of its tab. If the open one no longer applies to the run, the tab's first is shown.

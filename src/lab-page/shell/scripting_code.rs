@@ -8,10 +8,10 @@ use netsplit_browser::download;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 
-use crate::browser::platform::file_address;
-use crate::script::{error, source};
-use crate::widgets::lazy::{SCRIPTING, ScriptingCode};
-use crate::widgets::panel::view;
+use crate::design::script::{error, source};
+use crate::state::browser::platform::file_address;
+use crate::state::widgets::lazy::{SCRIPTING, ScriptingCode};
+use crate::state::widgets::panel::view;
 
 pub(crate) static CODE: ScriptingCode =
     ScriptingCode { error_cards: error::cards, source: view::<source::ScriptSource> };

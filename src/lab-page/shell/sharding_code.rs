@@ -3,20 +3,20 @@
 //! The deployed site has all this in the sharding [module](super::modules). The first screen's code must not name any of it; it
 //! asks [`SHARDING`].
 
+use crate::design::membership::controls;
+use crate::design::sharding::band;
 use crate::map::tiles;
-use crate::membership::controls;
 use crate::results::meters;
-use crate::sharding::band;
-use crate::widgets::lazy::{SHARDING, ShardingCode};
-use crate::widgets::panel::view;
-use crate::{follow, ring};
+use crate::state::widgets::lazy::{SHARDING, ShardingCode};
+use crate::state::widgets::panel::view;
+use crate::{design::ring, explain::follow};
 
 pub(crate) static CODE: ShardingCode = ShardingCode {
     band: band::band,
     tile: tiles::node,
     client: tiles::client,
     carried_chip: tiles::carried_chip,
-    row_buttons: crate::sharding::band::split_button,
+    row_buttons: crate::design::sharding::band::split_button,
     add_bar: view::<controls::AddBar>,
     add_layer: controls::map_layer,
     membership_item: controls::menu_item,

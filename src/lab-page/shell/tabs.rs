@@ -3,9 +3,9 @@
 use web_sys::HtmlElement;
 
 use super::texts;
-use crate::widgets::dom::use_drawn;
-use crate::widgets::lazy;
-use crate::widgets::prelude::*;
+use crate::state::widgets::dom::use_drawn;
+use crate::state::widgets::lazy;
+use crate::state::widgets::prelude::*;
 
 pub(crate) struct Tab {
     pub(crate) title: &'static str,

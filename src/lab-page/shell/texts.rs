@@ -2,7 +2,7 @@
 
 use netsplit_texts::texts;
 
-pub(crate) use crate::widgets::texts::{COMPARE, THIS_RUN, TRY_AGAIN};
+pub(crate) use crate::state::widgets::texts::{COMPARE, THIS_RUN, TRY_AGAIN};
 
 texts! {
     PRESENT = "Slides";

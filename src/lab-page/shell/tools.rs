@@ -7,24 +7,27 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use netsplit_lab::Effect;
-use netsplit_lab::page::downloads::Needs;
-use netsplit_lab::trade::Trade;
+use netsplit_lab::compare::trade::Trade;
+use netsplit_lab::state::page::downloads::Needs;
 
-use crate::assignments::on_demand as assignments;
-use crate::browser::platform;
-use crate::jobs::evidence;
-use crate::jobs::workers::Workers;
-use crate::present::views;
+use crate::check::validation::evidence;
 use crate::shell::{dialogs, exit, modules, panels};
-use crate::widgets::lazy::{self, Services, State, Tools};
-use crate::widgets::panel::view;
-use crate::widgets::prelude::*;
-use crate::{compare, follow, guided, history_check, present, share, unfinished};
+use crate::state::browser::platform;
+use crate::state::widgets::lazy::{self, Services, State, Tools};
+use crate::state::widgets::panel::view;
+use crate::state::widgets::prelude::*;
+use crate::state::worker::workers::Workers;
+use crate::teach::assignments::on_demand as assignments;
+use crate::teach::present::views;
+use crate::{
+    check::history_check, compare::side_by_side, explain::follow, state::unfinished, teach::guided,
+    teach::present, teach::share,
+};
 
 pub(crate) static TOOLS: Tools = Tools {
     panel: view::<panels::OpenPanel>,
     side_column: view::<panels::SideColumn>,
-    compare_bar: view::<compare::CompareBar>,
+    compare_bar: view::<side_by_side::CompareBar>,
     share: view::<share::ShareCard>,
     present: view::<present::PresentView>,
     presentation: view::<views::PresentationView>,
@@ -34,20 +37,20 @@ pub(crate) static TOOLS: Tools = Tools {
     unfinished_offer: unfinished::offer_bar,
     changed_runs: unfinished::changed_runs,
     read_submissions: assignments::read_submissions,
-    diagram: view::<crate::views::spacetime::Diagram>,
+    diagram: view::<crate::inspect::views::spacetime::Diagram>,
     strip: view::<guided::Strip>,
     evidence: view::<evidence::EvidenceView>,
     history: view::<history_check::HistoryView>,
     help: view::<dialogs::Help>,
-    stepper: view::<crate::stepper::StepperContent>,
-    trade_button: view::<crate::trade::TradeButton>,
-    designs_table: view::<crate::trade::DesignsTable>,
+    stepper: view::<crate::explain::stepper::StepperContent>,
+    trade_button: view::<crate::compare::trade::TradeButton>,
+    designs_table: view::<crate::compare::trade::DesignsTable>,
     follow_caption: view::<follow::caption::FollowCaption>,
     follow_waterfall: view::<follow::waterfall::FollowWaterfall>,
     follow_arrows: view::<follow::arrows::FollowArrows>,
-    load_controls: crate::load::controls,
-    pinned_slider: crate::pin::slider,
-    present_key: |lab, key, event| present::key(lab, key, event).and_then(crate::widgets::handle::act),
+    load_controls: crate::design::load::controls,
+    pinned_slider: crate::compare::pin::slider,
+    present_key: |lab, key, event| present::key(lab, key, event).and_then(crate::state::widgets::handle::act),
     new_lab: Lab::new,
     add_to_lab: |lab| {
         lab.add_teaching_tools();

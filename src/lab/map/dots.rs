@@ -94,7 +94,7 @@ fn mix(from: u32, to: u32, fraction: u32) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::Point;
+    use crate::state::geometry::Point;
 
     const PAPER: Rgb = [250, 240, 230];
     const INK: Rgb = [10, 20, 30];

@@ -7,7 +7,7 @@ use netsplit_sim::trace::{DropCause, EventKind};
 
 use super::Map;
 use super::sample::sample;
-use crate::geometry::Point;
+use crate::state::geometry::Point;
 
 /// How far to the right of the straight line messages travel, in pixels, so that both directions pass each other like
 /// traffic.
@@ -193,10 +193,10 @@ mod tests {
     use netsplit_sim::time::Time;
 
     use super::*;
-    use crate::geometry::{Size, View};
     use crate::map::MapState;
-    use crate::run::Run;
-    use crate::run::side::Side;
+    use crate::state::geometry::{Size, View};
+    use crate::state::run::Run;
+    use crate::state::run::side::Side;
 
     /// Two nodes 400 pixels apart, a client whose messages are all lost, and a message between the nodes.
     fn run(now: u64) -> Run {

@@ -5,9 +5,9 @@ use netsplit_sim::time::Span;
 
 use super::Map;
 use super::flights::{Context, Flight, flights};
-use crate::geometry::Point;
+use crate::inspect::views::selected_write;
+use crate::state::geometry::Point;
 use crate::units;
-use crate::views::selected_write;
 
 /// How near a mouse has to be to a message, in pixels.
 pub(crate) const MOUSE_REACH: f64 = 14.0;

@@ -1,14 +1,14 @@
 //! Keeps north up where the sites allow it.
 //!
-//! The [projection](crate::run::projection) has north up only around Europe and Africa. It turns and stretches the other
+//! The [projection](crate::state::run::projection) has north up only around Europe and Africa. It turns and stretches the other
 //! continents, so the view reverses that distortion around the middle of the sites.
 
 use netsplit_sim::setup::Position;
 use netsplit_sim::sites::Coordinates;
 
-use crate::geometry::{Orientation, Point};
-use crate::run::Run;
-use crate::run::projection::{difference, project, sum, unproject};
+use crate::state::geometry::{Orientation, Point};
+use crate::state::run::Run;
+use crate::state::run::projection::{difference, project, sum, unproject};
 
 /// Sites that are farther apart have no north in common. This is just enough for Asia, from Tel Aviv to Tokyo.
 const CONTINENT_KM: f64 = 9_300.0;
@@ -61,12 +61,12 @@ mod tests {
 
     use super::*;
     use crate::Lab;
-    use crate::geometry::Size;
-    use crate::page::keystroke::MapKey;
-    use crate::run::selection::Target;
-    use crate::run::side::Side;
     use crate::shell::tests::driver::Driver;
     use crate::shell::tests::lab;
+    use crate::state::geometry::Size;
+    use crate::state::page::keystroke::MapKey;
+    use crate::state::run::selection::Target;
+    use crate::state::run::side::Side;
 
     fn in_cities(cities: &[&str]) -> Lab {
         let mut lab = lab();

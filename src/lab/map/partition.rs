@@ -5,7 +5,7 @@ use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::Endpoint;
 
 use super::Map;
-use crate::run::partition::components;
+use crate::state::run::partition::components;
 
 impl Map<'_> {
     fn is_cut(&self, a: Endpoint, b: Endpoint) -> bool {

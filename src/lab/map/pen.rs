@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use crate::geometry::Point;
+use crate::state::geometry::Point;
 
 /// An index into [`COLOURS`].
 pub type Colour = usize;

@@ -1,7 +1,7 @@
 //! Names the current selection. A link is named as the map draws it.
 
 use super::{Map, texts};
-use crate::run::selection::{Selected, Target};
+use crate::state::run::selection::{Selected, Target};
 use crate::{describe, units};
 
 impl Map<'_> {

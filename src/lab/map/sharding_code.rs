@@ -1,4 +1,4 @@
-//! The parts of the map that [load on demand](crate::on_demand): the tiles' layout, picture and gestures, and the menus' items.
+//! The parts of the map that [load on demand](crate::state::on_demand): the tiles' layout, picture and gestures, and the menus' items.
 
 use std::rc::Rc;
 
@@ -10,9 +10,9 @@ use super::layout::tiles::{Inputs, Plan, Tiles};
 use super::menu::model::{Item, Menu};
 use super::picture::{MapPicture, add_shards};
 use super::{Map, MapState};
-use crate::geometry::{Curve, Point};
-use crate::on_demand::OnDemand;
-use crate::workspace::Workspace;
+use crate::state::geometry::{Curve, Point};
+use crate::state::on_demand::OnDemand;
+use crate::state::workspace::Workspace;
 
 type Placed = (Tiles, Vec<SiteCard>);
 type Chip = (NodeId, Key);

@@ -7,7 +7,7 @@ use netsplit_sim::ids::Endpoint;
 
 use super::Map;
 use super::picture::shown_links;
-use crate::geometry::{Point, cross};
+use crate::state::geometry::{Point, cross};
 
 /// A shorter drag is more likely a click that slipped.
 const SHORTEST: f64 = 40.0;

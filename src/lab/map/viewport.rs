@@ -3,14 +3,14 @@
 use netsplit_sim::ids::{Endpoint, SiteId};
 
 use super::{Map, MapState, north};
-use crate::geometry::{Margin, Orientation, Point, Size, View};
 use crate::map::layout::detail::Detail;
 use crate::map::layout::tiles::TileState;
-use crate::page::effect::Effect;
-use crate::run::Run;
-use crate::run::projection::project;
-use crate::run::selection::Target;
-use crate::workspace::Workspace;
+use crate::state::geometry::{Margin, Orientation, Point, Size, View};
+use crate::state::page::effect::Effect;
+use crate::state::run::Run;
+use crate::state::run::projection::project;
+use crate::state::run::selection::Target;
+use crate::state::workspace::Workspace;
 
 const SCALE: (f64, f64) = (0.002, 400.0);
 /// The highest scale at which coasts are still recognisable, in pixels per kilometre.

@@ -10,11 +10,11 @@ use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
 use super::texts;
-use crate::charts::chart::Cell;
-use crate::run::Run;
-use crate::run::side::Side;
-use crate::views::selected_write;
-use crate::workspace::Workspace;
+use crate::inspect::charts::chart::Cell;
+use crate::inspect::views::selected_write;
+use crate::state::run::Run;
+use crate::state::run::side::Side;
+use crate::state::workspace::Workspace;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct CheckResult {
@@ -298,7 +298,7 @@ mod tests {
 
     #[test]
     fn every_checker_has_a_result() {
-        let mut session = Session::new(crate::examples::ALL[1].scenario()).expect("a scenario");
+        let mut session = Session::new(crate::state::examples::ALL[1].scenario()).expect("a scenario");
         let promises = session.guarantees();
         let results = check_results(&mut session, Some("converges"));
         assert_eq!(results.len(), netsplit_checkers::LIVE.len() - 1, "nothing is written together");

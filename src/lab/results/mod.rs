@@ -7,7 +7,6 @@ pub mod replay;
 pub mod reset;
 pub mod status;
 pub(crate) mod texts;
-pub mod why;
 
 #[cfg(test)]
 mod tests;

@@ -1,6 +1,6 @@
 //! Finds out which consistency models the run satisfies. A worker replays its link up to the playhead and checks it.
 
-use crate::worker::{Report, Task};
+use crate::state::worker::{Report, Task};
 use netsplit_experiments::history_check::CheckerResult;
 use netsplit_scenario::Session;
 use netsplit_sim::time::Time;

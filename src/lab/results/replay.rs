@@ -4,9 +4,9 @@ use netsplit_scenario::model::Lock;
 use netsplit_sim::time::{Span, Time};
 
 use super::texts;
-use crate::playback::Limits;
-use crate::run::side::Side;
-use crate::workspace::Workspace;
+use crate::state::playback::Limits;
+use crate::state::run::side::Side;
+use crate::state::workspace::Workspace;
 
 /// The replay is sped up so that it takes no longer than this, in seconds of real time.
 const LONGEST_S: f64 = 6.0;

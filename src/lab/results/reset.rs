@@ -5,10 +5,10 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::Key;
 
 use super::texts;
-use crate::examples::{self, Example};
-use crate::run::Run;
-use crate::run::side::Side;
-use crate::workspace::Workspace;
+use crate::state::examples::{self, Example};
+use crate::state::run::Run;
+use crate::state::run::side::Side;
+use crate::state::workspace::Workspace;
 
 pub fn can_reset(workspace: &Workspace) -> bool {
     let is_free = workspace.runs[Side::A].locks().is_empty() && workspace.page.assignment().is_none();
@@ -56,11 +56,11 @@ fn is_reset(run: &Run, step: &Step) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::page::effect::Effect;
-    use crate::results::why::lost_writes;
-    use crate::results::why::tests::failed_over;
+    use crate::explain::why::lost_writes;
+    use crate::explain::why::tests::failed_over;
     use crate::shell::To;
     use crate::shell::tests::{play_on, settle};
+    use crate::state::page::effect::Effect;
 
     #[test]
     fn reset_clears_the_faults_and_back_leads_to_the_old_run() {

@@ -15,18 +15,18 @@ use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId};
 use netsplit_sim::time::{Span, Time};
 use netsplit_test_seeds::scaled;
 
-use super::why::bars::Look;
-use super::why::necessity::Necessity;
 use crate::Lab;
+use crate::explain::why::bars::Look;
+use crate::explain::why::necessity::Necessity;
 use crate::map::health::tests::running;
 use crate::map::round_trip::tests::drag_tokyo;
-use crate::page::emphasis::plain;
-use crate::run::Run;
-use crate::run::causes::unserved::is_unserved;
-use crate::run::causes::{Subject, Wait};
-use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::play_on;
+use crate::state::page::emphasis::plain;
+use crate::state::run::Run;
+use crate::state::run::causes::unserved::is_unserved;
+use crate::state::run::causes::{Subject, Wait};
+use crate::state::run::side::Side;
 
 #[derive(Clone, Copy, Debug)]
 enum Fault {
@@ -286,7 +286,7 @@ fn happens_without(run: &Run, subject: Subject, step: usize, now: Time) -> bool 
     scenario.script.remove(step);
     let mut replay = Run::of(Session::new(scenario).expect("it is valid"));
     replay.session.advance(now, u64::MAX);
-    replay.update(Key(0), crate::run::Accuracy::Fast);
+    replay.update(Key(0), crate::state::run::Accuracy::Fast);
     let same = |op: OpId| {
         let original = operations(run)[op.index()];
         let mut all = operations(&replay).iter();

@@ -5,22 +5,22 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, NodeId};
 
 use super::Lab;
-use crate::geometry::Point;
+use crate::design::setup::headline::Phrase;
+use crate::design::setup::{protocol, relocation};
+use crate::explain::stepper::Start;
+use crate::inspect::views::spacetime::follow::witness;
 use crate::map::menu::model::Command;
-use crate::on_demand::Opaque;
-use crate::page::panels::Panel;
 use crate::results::meters::with_meters;
-use crate::run::causes::Subject;
-use crate::run::selection::{Selected, Target};
-use crate::run::side::Side;
-use crate::setup::headline::Phrase;
-use crate::setup::{protocol, relocation};
-use crate::share::handout::{self, Handout};
-use crate::share::pictures::{self, DrawMap};
-use crate::stepper::Start;
-use crate::views::spacetime::follow::witness;
-use crate::workspace::runs::Sides;
-use crate::{compare, playback};
+use crate::state::geometry::Point;
+use crate::state::on_demand::Opaque;
+use crate::state::page::panels::Panel;
+use crate::state::run::causes::Subject;
+use crate::state::run::selection::{Selected, Target};
+use crate::state::run::side::Side;
+use crate::state::workspace::runs::Sides;
+use crate::teach::share::handout::{self, Handout};
+use crate::teach::share::pictures::{self, DrawMap};
+use crate::{compare::side_by_side, state::playback};
 use netsplit_sim::ids::OpId;
 
 impl Lab {
@@ -90,7 +90,7 @@ impl Lab {
     /// Switches to another panel of the open tab. The one for two runs starts a comparison.
     pub fn choose_panel(&mut self, panel: Panel) {
         if panel == Panel::COMPARE && !self.is_comparing() {
-            compare::start(&mut self.workspace);
+            side_by_side::start(&mut self.workspace);
         } else {
             self.workspace.page.panel = Some(panel);
         }
@@ -100,7 +100,7 @@ impl Lab {
     pub fn inspect_node(&mut self, side: Side, node: Option<NodeId>) {
         let (map, workspace) = (&mut self.maps[side], &mut self.workspace);
         if map.menu().is_some() {
-            compare::show_side(workspace, side);
+            side_by_side::show_side(workspace, side);
         }
         map.dismiss_menu(&mut workspace.clock);
         if !workspace.page.is_open(Panel::NODE_STATE) {

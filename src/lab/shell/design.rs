@@ -3,14 +3,14 @@
 use netsplit_scenario::model::Lock;
 
 use super::Lab;
+use crate::compare::trade::Source;
+use crate::design::setup::controls::Entry;
+use crate::design::setup::headline::{self, Phrase};
+use crate::design::setup::{protocol, settings};
 use crate::results::replay::End;
-use crate::run::selection::Target;
-use crate::run::side::Side;
-use crate::setup::controls::Entry;
-use crate::setup::headline::{self, Phrase};
-use crate::setup::{protocol, settings};
-use crate::trade::Source;
-use crate::worker::trial::Period;
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
+use crate::state::worker::trial::Period;
 
 impl Lab {
     /// Applies the entry with this number in a menu of the sentence.

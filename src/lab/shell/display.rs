@@ -5,23 +5,23 @@ use netsplit_gradebook::assignment::Assignment;
 
 use super::downloads::TeachingTools;
 use super::{Lab, Preferences, To};
+use crate::design::sharding::actions::SplitDrag;
+use crate::design::sharding::band;
+use crate::explain::watch;
+use crate::inspect::views::Views;
 use crate::map::Map;
 use crate::map::picture::MapPicture;
-use crate::page::Page;
-use crate::page::panels::Panel;
-use crate::playback::caption;
-use crate::present::list::{self, View};
 use crate::results::meters::MetersView;
 use crate::results::status::result::Headline;
 use crate::results::status::{self, Status};
-use crate::run::Run;
-use crate::run::selection::Pointed;
-use crate::run::side::{PerSide, Side};
-use crate::sharding::actions::SplitDrag;
-use crate::sharding::band;
-use crate::views::Views;
-use crate::watch;
-use crate::workspace::clock::Clock;
+use crate::state::page::Page;
+use crate::state::page::panels::Panel;
+use crate::state::playback::caption;
+use crate::state::run::Run;
+use crate::state::run::selection::Pointed;
+use crate::state::run::side::{PerSide, Side};
+use crate::state::workspace::clock::Clock;
+use crate::teach::present::list::{self, View};
 
 impl Lab {
     pub fn page(&self) -> &Page {

@@ -2,17 +2,17 @@
 
 use super::{Lab, texts};
 use crate::map::picture::MapPicture;
-use crate::on_demand::{has_script, has_scripting};
-use crate::page::effect::Effect;
-use crate::page::outbox::Tone;
-use crate::page::route::{Audience, Tool};
-use crate::page::suffix::Suffix;
-use crate::page::work::{Edit, Work};
-use crate::present::list;
 use crate::results::meters::MetersView;
 use crate::results::status::Status;
 use crate::results::status::result::Headline;
-use crate::run::side::Side;
+use crate::state::on_demand::{has_script, has_scripting};
+use crate::state::page::effect::Effect;
+use crate::state::page::outbox::Tone;
+use crate::state::page::route::{Audience, Tool};
+use crate::state::page::suffix::Suffix;
+use crate::state::page::work::{Edit, Work};
+use crate::state::run::side::Side;
+use crate::teach::present::list;
 
 /// The shell reaches presentations, assignments, the titles of compared runs, a request's trace, the stepper's steps and the
 /// diagram's settings only through these pointers, so that the first download doesn't contain them.
@@ -157,9 +157,9 @@ impl Lab {
 mod tests {
     use super::*;
     use crate::Preferences;
-    use crate::page::panels::Panel;
-    use crate::setup::headline::Phrase;
+    use crate::design::setup::headline::Phrase;
     use crate::shell::tests::lab;
+    use crate::state::page::panels::Panel;
 
     #[test]
     fn the_teaching_tools_can_be_added_later() {

@@ -2,11 +2,11 @@
 //! request have their exit button in a bar of their own.
 
 use super::{Lab, texts};
-use crate::page::effect::Effect;
-use crate::page::outbox::{Offer, Tone};
-use crate::page::panels::{Panel, PanelHeight};
-use crate::page::route::Route;
-use crate::setup;
+use crate::design::setup;
+use crate::state::page::effect::Effect;
+use crate::state::page::outbox::{Offer, Tone};
+use crate::state::page::panels::{Panel, PanelHeight};
+use crate::state::page::route::Route;
 
 /// The mode that the button in the lab's header leaves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

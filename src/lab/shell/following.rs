@@ -5,9 +5,9 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Key, Value};
 
 use super::Lab;
-use crate::follow::{Choice, shards};
-use crate::page::panels::PanelHeight;
-use crate::run::side::Side;
+use crate::explain::follow::{Choice, shards};
+use crate::state::page::panels::PanelHeight;
+use crate::state::run::side::Side;
 
 impl Lab {
     pub fn follow_request(&mut self, choice: Choice) {

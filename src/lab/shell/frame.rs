@@ -4,14 +4,14 @@ use netsplit_sim::time::Time;
 
 use super::Lab;
 use super::sharding_code::SHARDING;
-use crate::page::effect::Effect;
-use crate::page::job_queue::JobQueue;
-use crate::page::panels::Panel;
-use crate::playback::slow_motion::SlowMotion;
-use crate::playback::{self, Limits};
-use crate::run::Run;
-use crate::run::side::Side;
-use crate::workspace::Workspace;
+use crate::state::page::effect::Effect;
+use crate::state::page::job_queue::JobQueue;
+use crate::state::page::panels::Panel;
+use crate::state::playback::slow_motion::SlowMotion;
+use crate::state::playback::{self, Limits};
+use crate::state::run::Run;
+use crate::state::run::side::Side;
+use crate::state::workspace::Workspace;
 
 /// The most real time that one frame counts for. After the tab was hidden, the run continues instead of jumping ahead.
 const LONGEST_FRAME_MS: f64 = 100.0;
@@ -126,7 +126,7 @@ impl Lab {
         self.workspace.out.push(Effect::Show("status"));
     }
 
-    /// Brings the cards and the panels up to the playhead: see [`Clock::paces_snapshots`](crate::workspace::clock::Clock::paces_snapshots).
+    /// Brings the cards and the panels up to the playhead: see [`Clock::paces_snapshots`](crate::state::workspace::clock::Clock::paces_snapshots).
     pub fn take_snapshot(&mut self) {
         if self.clock().playing {
             self.workspace.take_snapshot();

@@ -5,12 +5,12 @@ use netsplit_sim::ids::OpId;
 use netsplit_sim::time::Time;
 
 use super::Lab;
-use crate::assignments::test_run::{Next, ShownTest};
-use crate::follow::Choice;
-use crate::page::effect::Effect;
-use crate::page::emphasis::plain;
-use crate::run::causes::Subject;
-use crate::run::side::Side;
+use crate::explain::follow::Choice;
+use crate::state::page::effect::Effect;
+use crate::state::page::emphasis::plain;
+use crate::state::run::causes::Subject;
+use crate::state::run::side::Side;
+use crate::teach::assignments::test_run::{Next, ShownTest};
 
 impl Lab {
     /// Plays the worst run of the goal with this index, and stops where the harm shows.

@@ -4,13 +4,13 @@
 use netsplit_sim::ids::{Key, NodeId};
 
 use super::Lab;
-use crate::follow::Choice;
-use crate::page::panels::{Panel, PanelHeight};
-use crate::page::route::{Embedded, Route};
-use crate::page::suffix::{self, Suffix};
-use crate::run::selection::{Selected, Target};
-use crate::run::side::Side;
-use crate::workspace::runs::Sides;
+use crate::explain::follow::Choice;
+use crate::state::page::panels::{Panel, PanelHeight};
+use crate::state::page::route::{Embedded, Route};
+use crate::state::page::suffix::{self, Suffix};
+use crate::state::run::selection::{Selected, Target};
+use crate::state::run::side::Side;
+use crate::state::workspace::runs::Sides;
 
 /// The panels that a slide keeps. The others are controls, or need more width than the column beside the map has.
 const SLIDE_PANELS: [Panel; 4] = [Panel::ALL_MODES, Panel::NODE_STATE, Panel::RESULTS, Panel::COMPARE];

@@ -3,10 +3,10 @@
 use netsplit_sim::ids::Endpoint;
 
 use super::Lab;
-use crate::membership::{BUTTON, Newcomer, Place, Plan, plan_addition, plan_removal};
-use crate::page::effect::Effect;
-use crate::run::side::Side;
-use crate::trade::Source;
+use crate::compare::trade::Source;
+use crate::design::membership::{BUTTON, Newcomer, Place, Plan, plan_addition, plan_removal};
+use crate::state::page::effect::Effect;
+use crate::state::run::side::Side;
 
 impl Lab {
     /// The plan that the user should read first.

@@ -33,48 +33,48 @@ use self::exits::LeftAssignment;
 use self::frame::Activity;
 use self::sharding_code::SHARDING;
 pub use self::sharding_code::provide_sharding;
-use crate::all_modes::AllModes;
-use crate::assignments::Assignments;
-use crate::charts::percentiles::Percentiles;
-use crate::compare::titles::Titles;
-use crate::fault_search::FaultSearch;
-use crate::follow::Follow;
-use crate::guided::Guided;
-use crate::history_check::History;
-use crate::jobs::Jobs;
-use crate::jobs::evidence::Evidence;
-use crate::jobs::real_systems::RealSystems;
-use crate::jobs::sweep::ParameterSweep;
-use crate::load::LoadControls;
+use crate::check::fault_search::FaultSearch;
+use crate::check::history_check::History;
+use crate::check::validation::evidence::Evidence;
+use crate::check::validation::real_systems::RealSystems;
+use crate::compare::all_modes::AllModes;
+use crate::compare::pin::Pin;
+use crate::compare::side_by_side::titles::Titles;
+use crate::compare::sweep::ParameterSweep;
+use crate::compare::trade::Trade;
+use crate::design::load::LoadControls;
+use crate::design::membership::AddBar;
+use crate::design::setup::Setup;
+use crate::design::setup::headline::Headline;
+use crate::design::setup::timeouts;
+use crate::design::sharding::actions::Sharding;
+use crate::explain::follow::Follow;
+use crate::explain::stepper::Stepper;
+use crate::explain::story::Story;
+use crate::explain::watch::Watch;
+use crate::explain::why::Why;
+use crate::inspect::charts::percentiles::Percentiles;
+use crate::inspect::views::Views;
 use crate::map::MapState;
-use crate::membership::AddBar;
-use crate::page::announcer::{Announcer, Verbosity};
-use crate::page::effect::{Effect, Theme};
-use crate::page::panels::PanelHeight;
-use crate::page::route::Route;
-use crate::page::{Mode, Page};
-use crate::pin::Pin;
-use crate::playback::later_changes::LaterChanges;
-use crate::present::Present;
 use crate::results::checks::Checks;
 use crate::results::meters::Meters;
 use crate::results::models::Models;
 use crate::results::replay::Replay;
-use crate::results::why::Why;
-use crate::run::side::{PerSide, Side};
-use crate::setup::Setup;
-use crate::setup::headline::Headline;
-use crate::setup::timeouts;
-use crate::sharding::actions::Sharding;
-use crate::share::Share;
-use crate::stepper::Stepper;
-use crate::story::Story;
-use crate::trade::Trade;
-use crate::unfinished::Unfinished;
-use crate::views::Views;
-use crate::watch::Watch;
-use crate::workspace::saved_runs::StoredRuns;
-use crate::workspace::{Event, Workspace};
+use crate::state::page::announcer::{Announcer, Verbosity};
+use crate::state::page::effect::{Effect, Theme};
+use crate::state::page::panels::PanelHeight;
+use crate::state::page::route::Route;
+use crate::state::page::{Mode, Page};
+use crate::state::playback::later_changes::LaterChanges;
+use crate::state::run::side::{PerSide, Side};
+use crate::state::unfinished::Unfinished;
+use crate::state::worker::jobs::Jobs;
+use crate::state::workspace::saved_runs::StoredRuns;
+use crate::state::workspace::{Event, Workspace};
+use crate::teach::assignments::Assignments;
+use crate::teach::guided::Guided;
+use crate::teach::present::Present;
+use crate::teach::share::Share;
 
 pub struct Lab {
     pub workspace: Workspace,
@@ -166,7 +166,7 @@ impl Lab {
         Self::open(base, hash, preferences, Some(&TEACHING_TOOLS))
     }
 
-    /// Like [`Self::new`], for an address that doesn't [need](crate::page::downloads::Needs) the tools.
+    /// Like [`Self::new`], for an address that doesn't [need](crate::state::page::downloads::Needs) the tools.
     pub fn without_teaching_tools(base: &str, hash: &str, preferences: &Preferences) -> Self {
         Self::open(base, hash, preferences, None)
     }

@@ -6,15 +6,15 @@ use netsplit_gradebook::level;
 use netsplit_scenes::Press;
 
 use super::{Lab, texts};
-use crate::page::effect::Effect;
-use crate::page::outbox::{Offer, Tone};
-use crate::page::panels::{Panel, PanelHeight};
-use crate::page::route::{Route, Tool};
-use crate::page::suffix::Suffix;
-use crate::run::side::Side;
-use crate::share::files;
-use crate::workspace::Workspace;
-use crate::{assignments, present, setup, unfinished};
+use crate::state::page::effect::Effect;
+use crate::state::page::outbox::{Offer, Tone};
+use crate::state::page::panels::{Panel, PanelHeight};
+use crate::state::page::route::{Route, Tool};
+use crate::state::page::suffix::Suffix;
+use crate::state::run::side::Side;
+use crate::state::workspace::Workspace;
+use crate::teach::share::files;
+use crate::{design::setup, state::unfinished, teach::assignments, teach::present};
 
 /// How much of an unknown address its notice quotes.
 const QUOTED_BYTES: usize = 24;

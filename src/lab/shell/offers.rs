@@ -1,8 +1,8 @@
 //! Performs the action of a notice's button.
 
 use super::Lab;
-use crate::page::outbox::Offer;
-use crate::setup::timeouts;
+use crate::design::setup::timeouts;
+use crate::state::page::outbox::Offer;
 
 impl Lab {
     /// Performs the offered action, and dismisses its notice.

@@ -1,10 +1,10 @@
 //! Turns a pasted address into slides.
 
 use super::{Lab, Preferences};
-use crate::examples;
-use crate::page::route::Route;
-use crate::present::list::Slide;
-use crate::present::texts;
+use crate::state::examples;
+use crate::state::page::route::Route;
+use crate::teach::present::list::Slide;
+use crate::teach::present::texts;
 
 impl Lab {
     /// Adds a list, an example, a run, a comparison or a scene to the presentation's list.
@@ -43,10 +43,10 @@ fn example_slide(id: &str) -> Result<Slide, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::page::route::Audience;
-    use crate::present::list::{self, RUNS};
     use crate::shell::tests::driver::Driver;
     use crate::shell::tests::{BASE, lab, page, settle};
+    use crate::state::page::route::Audience;
+    use crate::teach::present::list::{self, RUNS};
 
     #[test]
     fn an_example_gets_the_same_slide_by_either_address_as_from_the_lab() {

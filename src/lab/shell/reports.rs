@@ -1,15 +1,15 @@
 //! Passes the workers' reports to their features, and retries the jobs whose worker didn't load.
 
-use crate::worker::{Report, Task};
+use crate::state::worker::{Report, Task};
 use netsplit_experiments::literature::HEADINGS;
 
 use super::{Lab, texts};
-use crate::page::effect::Effect;
-use crate::page::job_queue::JobQueue;
-use crate::page::outbox::Tone;
-use crate::run::side::Side;
-use crate::share::files;
-use crate::workspace::Workspace;
+use crate::state::page::effect::Effect;
+use crate::state::page::job_queue::JobQueue;
+use crate::state::page::outbox::Tone;
+use crate::state::run::side::Side;
+use crate::state::workspace::Workspace;
+use crate::teach::share::files;
 
 impl Lab {
     pub fn on_report(&mut self, queue: JobQueue, report: Report) {

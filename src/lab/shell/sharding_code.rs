@@ -1,13 +1,13 @@
-//! The shell's calls into the sharding feature, which [loads on demand](crate::on_demand).
+//! The shell's calls into the sharding feature, which [loads on demand](crate::state::on_demand).
 
 use netsplit_sim::ids::{Key, NodeId};
 
-use crate::on_demand::OnDemand;
+use crate::design::sharding::actions::Sharding;
 use crate::results::{meters, status};
-use crate::run::side::Side;
-use crate::sharding::actions::Sharding;
-use crate::workspace::Workspace;
-use crate::{map, run};
+use crate::state::on_demand::OnDemand;
+use crate::state::run::side::Side;
+use crate::state::workspace::Workspace;
+use crate::{map, state::run};
 
 pub(super) struct Code {
     pub(super) tick: fn(&mut Sharding, &mut Workspace, Side),
@@ -31,10 +31,10 @@ pub fn provide_sharding() {
 mod tests {
     use super::*;
     use crate::Lab;
-    use crate::load::capacity;
-    use crate::on_demand::before_download;
+    use crate::design::load::capacity;
     use crate::results::status::tests::said;
     use crate::shell::tests::{page, play_on, settle};
+    use crate::state::on_demand::before_download;
 
     fn example(id: &str, change: fn(&mut Lab)) -> Lab {
         let mut lab = page(&format!("#/example/{id}"));

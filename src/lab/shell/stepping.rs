@@ -1,13 +1,13 @@
 //! Connects the stepper to the story, the explanations and the presenter's remote.
 
 use super::Lab;
+use crate::explain::stepper::sequence::{Sequence, Sources};
+use crate::explain::stepper::{Start, link};
+use crate::explain::story::Story;
+use crate::explain::story::step::Kind;
 use crate::results::status::Status;
-use crate::run::Run;
-use crate::run::side::Side;
-use crate::stepper::sequence::{Sequence, Sources};
-use crate::stepper::{Start, link};
-use crate::story::Story;
-use crate::story::step::Kind;
+use crate::state::run::Run;
+use crate::state::run::side::Side;
 
 impl Lab {
     /// Opens the stepper for run A's incident, or for the changes of a link. A followed request would hide it, so it closes.

@@ -4,14 +4,14 @@ use netsplit_diagram::{Canvas, Overlay, draw};
 use netsplit_shards::ring::Ring;
 
 use super::{Lab, Preferences, To};
-use crate::geometry::{Rect, Size};
+use crate::design::sharding::ring::ring;
 use crate::map::picture::MapPicture;
 use crate::map::picture::still::{StillClient, simplify};
-use crate::on_demand::Opaque;
-use crate::page::panels::Panel;
-use crate::run::side::Side;
-use crate::sharding::ring::ring;
-use crate::share::pictures::BAR_MARGIN;
+use crate::state::geometry::{Rect, Size};
+use crate::state::on_demand::Opaque;
+use crate::state::page::panels::Panel;
+use crate::state::run::side::Side;
+use crate::teach::share::pictures::BAR_MARGIN;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Layout {

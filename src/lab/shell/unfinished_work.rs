@@ -8,15 +8,15 @@ use netsplit_scenario::link::{SharedRun, decode, encode};
 use netsplit_sim::time::Time;
 
 use super::{Lab, texts};
-use crate::assignments::grading::ANSWERS;
-use crate::assignments::solving::Draft;
-use crate::guided::player::ADD_PLAYED;
-use crate::page::job_queue::Batch;
-use crate::page::outbox::Tone;
-use crate::page::panels::Panel;
-use crate::page::route::Route;
-use crate::run::side::Side;
-use crate::unfinished::{self, Kind, Open, Work};
+use crate::state::page::job_queue::Batch;
+use crate::state::page::outbox::Tone;
+use crate::state::page::panels::Panel;
+use crate::state::page::route::Route;
+use crate::state::run::side::Side;
+use crate::state::unfinished::{self, Kind, Open, Work};
+use crate::teach::assignments::grading::ANSWERS;
+use crate::teach::assignments::solving::Draft;
+use crate::teach::guided::player::ADD_PLAYED;
 use crate::units;
 
 /// The most characters of a title or of instructions in a summary.
@@ -30,7 +30,7 @@ impl Lab {
     }
 
     /// Call it when the browser has refused a write. Preferences get no warning, and slides have
-    /// [`check_saved`](crate::present::Present::check_saved).
+    /// [`check_saved`](crate::teach::present::Present::check_saved).
     pub fn report_not_stored(&mut self, key: &str) {
         let keeps_progress = !self.page().is_embedded() && !self.page().mode.is_presenting;
         let out = &mut self.workspace.out;

@@ -25,7 +25,7 @@ fn a_card_lists_as_many_steps_as_its_scene_counts() {
             Stage::Theatre => steps::<Player>(scene),
             Stage::Slider => steps::<SliderPlayer>(scene),
             Stage::Diagram => steps::<DiagramPlayer>(scene),
-            // The lab reports this number to the page, in `src/lab-page/guided/part.rs`.
+            // The lab reports this number to the page, in `src/lab-page/teach/guided/part.rs`.
             Stage::Cluster => scene.beats.len(),
         };
         let page = &SITE[&(one.chapter.path() + "index.html")];

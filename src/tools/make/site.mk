@@ -237,7 +237,7 @@ $(GENERATOR): $(GENERATOR_CODE) | have-rust
 	@touch "$@"
 
 # Drawing all examples again would delay each live reload of the lab, so only the deployed site follows every change of its code.
-$(NATIVE_LAB): $(GENERATOR) static/examples.toml $(RUNS) $(wildcard src/lab-page/stills/*) $(if $(filter $(SITE),$(INTO)),,$(CODE))
+$(NATIVE_LAB): $(GENERATOR) static/examples.toml $(RUNS) $(wildcard src/lab-page/shell/stills/*) $(if $(filter $(SITE),$(INTO)),,$(CODE))
 	@$(STAGE) 'compile the native lab' $(BUILD_GENERATOR) --bin netsplit-lab-page
 	@touch "$@"
 

@@ -1,5 +1,5 @@
 // Plays a part of a card on the lab's cluster, in a frame: “Go deeper”, or a main part that isn't drawn. The lab loads only then.
-// The two pages talk by messages (src/lab-page/guided/part.rs), sent to any origin because the single file has none.
+// The two pages talk by messages (src/lab-page/teach/guided/part.rs), sent to any origin because the single file has none.
 (() => {
   'use strict';
 
@@ -35,7 +35,7 @@
   const place = /** @type {HTMLElement | null} */ (document.querySelector('#part'));
   if (!place) return;
   const asked = () => (location.hash === '#deeper' && place.dataset.deeper) || place.dataset.main;
-  // A presentation plays this part itself, without a frame (src/lab-page/present/scene.rs). Slides name every such scene under chapter 1.
+  // A presentation plays this part itself, without a frame (src/lab-page/teach/present/scene.rs). Slides name every such scene under chapter 1.
   if (window.name === 'netsplit-wall' && asked()) return parent.postMessage(`#/chapter/1/${asked().split('/').pop()}`, '*');
 
   const steps = document.querySelector('#part-steps');

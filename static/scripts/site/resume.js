@@ -55,7 +55,7 @@
     const ids = thisCard ?? thisActivity ?? (level && `level.${level}`);
     if (!ids || parent !== window) return;
     local.set(KEYS.lastOpened, ids);
-    // A level is played in the lab, which doesn't know the chapters (src/lab-page/assignments/main_path.rs).
+    // A level is played in the lab, which doesn't know the chapters (src/lab-page/teach/assignments/main_path.rs).
     if (skip && ids.startsWith('level.')) session.set(`netsplit.after.${ids}`, `${skip.dataset.path} ${skip.dataset.name}`);
   }
 

@@ -5,8 +5,8 @@ mod texts;
 use netsplit_scenario::describe::consistency;
 use netsplit_sim::protocol::{Consistency, Contract, Needs, Survives, Tolerance};
 
-use crate::widgets::prelude::*;
-use crate::widgets::terms::linked;
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::terms::linked;
 
 pub(super) fn contract(lab: &Lab) -> Html {
     // A script has no contract, only its author's goal.

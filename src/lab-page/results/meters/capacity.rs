@@ -1,10 +1,10 @@
 //! The offer to give nodes a capacity: a remark in the throughput meter, and a button below the meters.
 
-use netsplit_lab::load::capacity;
-use netsplit_lab::page::effect::Effect;
+use netsplit_lab::design::load::capacity;
+use netsplit_lab::state::page::effect::Effect;
 
 use super::texts;
-use crate::widgets::prelude::*;
+use crate::state::widgets::prelude::*;
 
 /// Empty if the load can saturate the nodes.
 pub(crate) fn remark(handle: &Handle) -> Html {

@@ -1,15 +1,15 @@
 //! The list of meters. An open meter has its strip, and a folded one is a single line.
 
-use netsplit_lab::page::route::{Embedded, Route};
 use netsplit_lab::results::meters::numbers::Kind;
 use netsplit_lab::results::meters::{Meter, MetersView};
 use netsplit_lab::results::status::Tone;
+use netsplit_lab::state::page::route::{Embedded, Route};
 
 use super::{Form, flag, meter, percent, play_offer, texts};
-use crate::watch;
-use crate::widgets::icons::{Icon, icon};
-use crate::widgets::lazy::SHARDING;
-use crate::widgets::prelude::*;
+use crate::explain::watch;
+use crate::state::widgets::icons::{Icon, icon};
+use crate::state::widgets::lazy::SHARDING;
+use crate::state::widgets::prelude::*;
 
 /// Which meters are open.
 #[derive(Clone, Copy, PartialEq)]

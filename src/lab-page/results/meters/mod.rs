@@ -9,20 +9,20 @@ mod texts;
 
 use std::rc::Rc;
 
-use netsplit_lab::follow::Choice;
-use netsplit_lab::page::effect::Effect;
+use netsplit_lab::explain::follow::Choice;
 use netsplit_lab::results::meters::Meter;
 use netsplit_lab::results::meters::numbers::{Count, Headline, Kind, Number};
 use netsplit_lab::results::meters::strips::{Label, Strip};
 use netsplit_lab::results::meters::timeline::Flag;
-use netsplit_lab::run::causes::Subject;
+use netsplit_lab::state::page::effect::Effect;
+use netsplit_lab::state::run::causes::Subject;
 use netsplit_scenario::metrics::meters::Window;
 use web_sys::Element;
 
-use crate::widgets::icons::{Icon, icon};
-use crate::widgets::lazy::SHARDING;
-use crate::widgets::prelude::*;
-use crate::widgets::translate_unless_number;
+use crate::state::widgets::icons::{Icon, icon};
+use crate::state::widgets::lazy::SHARDING;
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::translate_unless_number;
 
 fn play_offer(handle: &Handle) -> Html {
     let onclick = handle.to(To::A).press(|lab, _| {

@@ -1,11 +1,11 @@
 //! Connects the availability meter of a sharded cluster to its rows, and to the choice between shards and clients.
 
 use netsplit_lab::results::meters::shards::ByShard;
-use netsplit_lab::run::causes::Subject;
+use netsplit_lab::state::run::causes::Subject;
 use netsplit_shards_page::availability;
 
 use super::{explain, texts};
-use crate::widgets::prelude::*;
+use crate::state::widgets::prelude::*;
 
 /// The choice, and the rows unless the user has chosen clients. `lines` are the positions of the flags.
 pub(crate) fn view(by_shard: &ByShard, lines: &[f64], handle: &Handle) -> Html {

@@ -1,6 +1,6 @@
 //! The meters and the headline of sharded runs, as markup.
 
-use netsplit_lab::{Lab, Side, examples, playback};
+use netsplit_lab::{Lab, Side, state::examples, state::playback};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};

@@ -5,16 +5,16 @@ use netsplit_checkers::VerdictKind;
 use netsplit_checkers::models::{Availability, MODELS, Model};
 use netsplit_experiments::history_check;
 use netsplit_experiments::history_check::CheckerResult;
-use netsplit_lab::playback;
 use netsplit_lab::results::models::Models;
+use netsplit_lab::state::playback;
 
 use super::texts;
-use crate::widgets::buttons::link;
-use crate::widgets::icons::result_icon;
-use crate::widgets::prelude::*;
-use crate::widgets::shapes::px;
-use crate::widgets::terms::word;
-use crate::widgets::timeline::{Scale, Timeline};
+use crate::state::widgets::buttons::link;
+use crate::state::widgets::icons::result_icon;
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::shapes::px;
+use crate::state::widgets::terms::word;
+use crate::state::widgets::timeline::{Scale, Timeline};
 
 pub(crate) const PANEL: PanelView = PanelView::new::<ModelsPanel>(Panel::MODELS, texts::MODELS_TAB);
 

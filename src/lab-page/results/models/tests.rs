@@ -2,7 +2,7 @@
 
 use netsplit_checkers::models::MODELS;
 use netsplit_lab::Lab;
-use netsplit_lab::page::panels::Panel;
+use netsplit_lab::state::page::panels::Panel;
 
 use super::{BOX, PLACES};
 use crate::shell::tests::driver::Driver;

@@ -3,19 +3,19 @@
 pub(crate) mod texts;
 
 use gloo::timers::callback::Timeout;
-use netsplit_lab::page::emphasis::{Piece, Screens, pieces, plain, split_at_names};
+use netsplit_lab::explain::stepper::Start;
+use netsplit_lab::explain::story::Story;
+use netsplit_lab::explain::why::lost_writes;
 use netsplit_lab::results::status::repairs::{self, Repair};
 use netsplit_lab::results::status::speech::Speech;
 use netsplit_lab::results::status::{self, Status, Tone};
-use netsplit_lab::results::why::lost_writes;
-use netsplit_lab::run::causes::Subject;
-use netsplit_lab::stepper::Start;
-use netsplit_lab::story::Story;
+use netsplit_lab::state::page::emphasis::{Piece, Screens, pieces, plain, split_at_names};
+use netsplit_lab::state::run::causes::Subject;
 use netsplit_scenario::model::names::Names;
 use netsplit_sim::action::Action;
 
-use crate::widgets::lazy::SHARDING;
-use crate::widgets::prelude::*;
+use crate::state::widgets::lazy::SHARDING;
+use crate::state::widgets::prelude::*;
 
 /// How long a button keeps its place after a click, so that a second click can't hit its neighbour.
 const HOLD_MS: u32 = 1_000;
@@ -153,7 +153,7 @@ pub(crate) fn why_button(onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" class="pill main" data-control="why" {onclick}>{ texts::WHY }</button> }
 }
 
-/// A text with the marks of [`netsplit_lab::page::emphasis`].
+/// A text with the marks of [`netsplit_lab::state::page::emphasis`].
 pub(crate) fn marked(text: &str, names: &Names) -> Html {
     let part = |(part, is_name): (&str, bool)| {
         if is_name {

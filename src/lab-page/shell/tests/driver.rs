@@ -1,10 +1,10 @@
 //! Shorthands for the actions on run A that many tests need.
 
-use netsplit_lab::geometry::Size;
+use netsplit_lab::design::setup;
 use netsplit_lab::map::menu::model::Command;
-use netsplit_lab::run::side::Side;
-use netsplit_lab::setup;
 use netsplit_lab::shell::Lab;
+use netsplit_lab::state::geometry::Size;
+use netsplit_lab::state::run::side::Side;
 use netsplit_sim::action::Action;
 
 pub(crate) trait Driver {

@@ -1,12 +1,12 @@
 //! Every mode of the lab has a way out that is labelled in words.
 
-use netsplit_lab::compare;
-use netsplit_lab::follow::Choice;
-use netsplit_lab::workspace::locks::Lock;
+use netsplit_lab::compare::side_by_side;
+use netsplit_lab::explain::follow::Choice;
+use netsplit_lab::state::workspace::locks::Lock;
 
 use super::driver::Driver;
 use super::{chapter, fresh, lab_at, open_text, page, picture};
-use crate::widgets::prelude::*;
+use crate::state::widgets::prelude::*;
 
 fn after(mut lab: Lab, action: impl FnOnce(&mut Lab)) -> Lab {
     lab.apply(action);
@@ -36,7 +36,7 @@ fn with_slide_draft() -> Lab {
 }
 
 fn comparing() -> Lab {
-    after(fresh(), |lab| compare::start(&mut lab.workspace))
+    after(fresh(), |lab| side_by_side::start(&mut lab.workspace))
 }
 
 fn locked() -> Lab {

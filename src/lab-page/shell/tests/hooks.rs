@@ -1,10 +1,10 @@
 //! Reads the page's markup while a run plays.
 
-use netsplit_lab::page::panels::Panel;
-use netsplit_lab::run::side::Side;
-use netsplit_lab::setup::controls::Entry;
-use netsplit_lab::workspace::editing::Reach;
-use netsplit_lab::{Lab, examples};
+use netsplit_lab::design::setup::controls::Entry;
+use netsplit_lab::state::page::panels::Panel;
+use netsplit_lab::state::run::side::Side;
+use netsplit_lab::state::workspace::editing::Reach;
+use netsplit_lab::{Lab, state::examples};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 
@@ -337,7 +337,7 @@ fn the_menu_names_a_retired_example_only_while_it_is_open() {
 #[test]
 #[ignore = "slow"]
 fn the_map_has_hooks_for_the_state_of_each_protocol() {
-    use netsplit_lab::geometry::Size;
+    use netsplit_lab::state::geometry::Size;
     use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
 
     for (protocol, hook) in [

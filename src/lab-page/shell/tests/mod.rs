@@ -8,16 +8,16 @@ mod tabs;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use netsplit_lab::geometry::Size;
-use netsplit_lab::page::job_queue::JobQueue;
-use netsplit_lab::page::outbox::Tone;
-use netsplit_lab::page::panels::Panel;
-use netsplit_lab::run::selection::Target;
+use netsplit_lab::inspect::views::selected_write;
 use netsplit_lab::shell::To;
-use netsplit_lab::views::selected_write;
-use netsplit_lab::worker::{Task, Worker};
-use netsplit_lab::workspace::locks::Lock;
-use netsplit_lab::{Effect, Lab, Preferences, Side, compare, examples, playback};
+use netsplit_lab::state::geometry::Size;
+use netsplit_lab::state::page::job_queue::JobQueue;
+use netsplit_lab::state::page::outbox::Tone;
+use netsplit_lab::state::page::panels::Panel;
+use netsplit_lab::state::run::selection::Target;
+use netsplit_lab::state::worker::{Task, Worker};
+use netsplit_lab::state::workspace::locks::Lock;
+use netsplit_lab::{Effect, Lab, Preferences, Side, compare::side_by_side, state::examples, state::playback};
 use netsplit_scenario::format::text;
 use netsplit_scenario::link;
 use netsplit_scenes::Press;
@@ -27,22 +27,22 @@ use netsplit_sim::time::Time;
 use yew::LocalServerRenderer;
 use yew::prelude::*;
 
-use crate::compare::CompareBar;
-use crate::guided::Strip;
-use crate::history_check::HistoryView;
-use crate::jobs::evidence::EvidenceView;
+use crate::check::history_check::HistoryView;
+use crate::check::validation::evidence::EvidenceView;
+use crate::compare::side_by_side::CompareBar;
 use crate::map::host::MapHost;
 use crate::map::menu::MenuView;
-use crate::playback::time_bar::TimeBar;
-use crate::present::PresentView;
-use crate::share::{LockedLine, ShareCard};
 use crate::shell::caption::Caption;
 use crate::shell::dialogs::{Help, Notices};
 use crate::shell::header::Header;
 use crate::shell::panels::{PANELS, SideColumn};
 use crate::shell::tabs::{TABS, Tabs};
 use crate::shell::tests::driver::Driver;
-use crate::widgets::handle::Handle;
+use crate::state::playback::time_bar::TimeBar;
+use crate::state::widgets::handle::Handle;
+use crate::teach::guided::Strip;
+use crate::teach::present::PresentView;
+use crate::teach::share::{LockedLine, ShareCard};
 
 pub(crate) fn fresh() -> Lab {
     page("#/lab")
@@ -151,24 +151,24 @@ const PARTS: &[(&str, Draw)] = &[
     ("beside", |handle| html! { <SideColumn handle={handle.clone()} /> }),
     ("caption", |handle| html! { <Caption handle={handle.clone()} /> }),
     ("status", |handle| html! { <super::column::ResultColumn handle={handle.to(To::A)} /> }),
-    ("script-error", crate::script::error::cards),
-    ("why", |handle| crate::stepper::frame(&handle.read(), &handle.to(To::A))),
-    ("controls", |handle| html! { <crate::load::ControlRow handle={handle.to(To::A)} /> }),
+    ("script-error", crate::design::script::error::cards),
+    ("why", |handle| crate::explain::stepper::frame(&handle.read(), &handle.to(To::A))),
+    ("controls", |handle| html! { <crate::design::load::ControlRow handle={handle.to(To::A)} /> }),
     ("meters", |handle| {
         let view = handle.write().meters_view();
         crate::results::meters::list::draw(view, crate::results::meters::list::Open::All, &handle.to(To::A))
     }),
-    ("follow", crate::follow::caption_frame),
-    ("waterfall", crate::follow::waterfall_frame),
+    ("follow", crate::explain::follow::caption_frame),
+    ("waterfall", crate::explain::follow::waterfall_frame),
     (
         "bar",
-        |handle| html! { <TimeBar handle={handle.clone()} moving={crate::playback::time_bar::Moving::default()} /> },
+        |handle| html! { <TimeBar handle={handle.clone()} moving={crate::state::playback::time_bar::Moving::default()} /> },
     ),
     ("chapter", |handle| html! { <Strip handle={handle.to(To::A)} /> }),
     ("share", |handle| html! { <ShareCard handle={handle.to(To::A)} /> }),
     ("locked", |handle| html! { <LockedLine handle={handle.to(To::A)} /> }),
     ("present", |handle| html! { <PresentView handle={handle.to(To::A)} /> }),
-    ("hidden", |handle| crate::present::views::question_card(&handle.read(), handle)),
+    ("hidden", |handle| crate::teach::present::views::question_card(&handle.read(), handle)),
     ("notices", |handle| html! { <Notices handle={handle.to(To::A)} /> }),
     ("help", |handle| html! { <Help handle={handle.to(To::A)} /> }),
     ("compare-bar", |handle| html! { <CompareBar handle={handle.clone()} /> }),
@@ -177,8 +177,8 @@ const PARTS: &[(&str, Draw)] = &[
         host.renew();
         host.view(handle, None)
     }),
-    ("assignment-card", |handle| crate::assignments::student::card(&handle.read(), handle)),
-    ("band", crate::sharding::band::band),
+    ("assignment-card", |handle| crate::teach::assignments::student::card(&handle.read(), handle)),
+    ("band", crate::design::sharding::band::band),
     ("evidence", |handle| html! { <EvidenceView handle={handle.clone()} /> }),
     ("history", |handle| html! { <HistoryView handle={handle.clone()} /> }),
     ("menu", |handle| html! { <MenuView handle={handle.to(To::A)} /> }),
@@ -246,8 +246,9 @@ fn runs() -> Vec<(String, Lab)> {
         lab.apply(|lab| lab.inspect_node(Side::A, Some(NodeId(0))));
         let op = lab.run(Side::A).session.cluster().history().operations.len() as u32 / 2;
         lab.dispatch(To::Shown, &|lab, side| {
-            lab.run_mut(side)
-                .select(Some(netsplit_lab::run::selection::Selected::Operation(netsplit_sim::ids::OpId(op))));
+            lab.run_mut(side).select(Some(netsplit_lab::state::run::selection::Selected::Operation(
+                netsplit_sim::ids::OpId(op),
+            )));
         });
         selected_write::toggle(
             &mut lab.workspace.runs[Side::A],
@@ -259,8 +260,8 @@ fn runs() -> Vec<(String, Lab)> {
     }
     let mut lab = fresh();
     play(&mut lab, 40);
-    lab.apply(|lab| compare::start(&mut lab.workspace));
-    lab.apply(|lab| compare::apply_preset(&mut lab.workspace, 0));
+    lab.apply(|lab| side_by_side::start(&mut lab.workspace));
+    lab.apply(|lab| side_by_side::apply_preset(&mut lab.workspace, 0));
     play(&mut lab, 40);
     runs.push(("compared".to_owned(), lab));
     let mut lab = fresh();
@@ -323,7 +324,7 @@ fn chapter(hash: &str) -> Lab {
 #[test]
 #[ignore = "slow"]
 fn a_crowd_is_drawn_without_words() {
-    use netsplit_lab::run::selection::Selected;
+    use netsplit_lab::state::run::selection::Selected;
     use netsplit_scenario::link::{SharedRun, encode};
 
     let mut scenario = netsplit_scenario::Scenario::default();
@@ -453,7 +454,7 @@ fn settings() -> Vec<(String, Lab)> {
 #[test]
 #[ignore = "slow"]
 fn every_control_menu_and_selected_thing_is_drawn() {
-    use netsplit_lab::run::selection::Selected;
+    use netsplit_lab::state::run::selection::Selected;
     use netsplit_sim::action::{Action, Lie};
     use netsplit_sim::ids::EventId;
     for (name, mut lab) in settings() {

@@ -3,9 +3,9 @@
 use netsplit_sim::ids::ClientId;
 
 use super::{Trouble, texts};
-use crate::run::Run;
-use crate::run::account::clients::ClientState;
-use crate::run::time_scale::whole_percent;
+use crate::state::run::Run;
+use crate::state::run::account::clients::ClientState;
+use crate::state::run::time_scale::whole_percent;
 
 /// Such as `timed out`, `writes timed out` if its reads succeed, or `80% served`.
 pub(crate) fn label(run: &Run, client: ClientId, trouble: Trouble) -> String {

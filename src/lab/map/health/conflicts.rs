@@ -10,7 +10,7 @@ use netsplit_sim::ids::{Key, NodeId};
 use super::replica::{BEHIND_AFTER, before};
 use super::writes::Writes;
 use crate::map::Map;
-use crate::run::Run;
+use crate::state::run::Run;
 
 impl Map<'_> {
     /// In ascending order.

@@ -7,7 +7,7 @@ use super::{ReplicaState, texts};
 use crate::map::Map;
 use crate::map::menu::model::Menu;
 use crate::map::sharding_code::SHARDING;
-use crate::run::replicas::stores_data;
+use crate::state::run::replicas::stores_data;
 use crate::{describe, units};
 
 impl Map<'_> {

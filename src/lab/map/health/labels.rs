@@ -5,9 +5,9 @@ use netsplit_sim::ids::Key;
 
 use super::{ReplicaState, texts};
 use crate::map::Map;
-use crate::run::Run;
-use crate::run::large_cluster::is_large_cluster;
-use crate::run::replicas::stores_data;
+use crate::state::run::Run;
+use crate::state::run::large_cluster::is_large_cluster;
+use crate::state::run::replicas::stores_data;
 
 impl Map<'_> {
     pub(crate) fn state_label(&self, node: &NodeFrame, state: ReplicaState) -> &'static str {

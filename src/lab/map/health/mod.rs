@@ -15,9 +15,9 @@ mod writes;
 use netsplit_sim::ids::{ClientId, NodeId};
 
 use super::Map;
-use crate::run::Run;
+use crate::state::run::Run;
 
-pub use crate::run::account::clients::Trouble;
+pub use crate::state::run::account::clients::Trouble;
 pub(crate) use client::label as client_label;
 pub use replica::ReplicaState;
 

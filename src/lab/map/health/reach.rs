@@ -3,7 +3,7 @@
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::ids::{Endpoint, NodeId};
 
-use crate::run::Run;
+use crate::state::run::Run;
 
 /// By node: whether it is unreachable.
 pub(super) fn unreachable(run: &Run) -> Vec<bool> {

@@ -9,10 +9,10 @@ use netsplit_sim::time::{Span, Time};
 
 use super::writes::{Acknowledged, Writes, bit, is_write};
 use super::{reach, texts};
-use crate::run::Run;
-use crate::run::account::clients::ClientState;
-use crate::run::large_cluster::{is_large_cluster, longest_delay};
-use crate::run::replicas::held_version;
+use crate::state::run::Run;
+use crate::state::run::account::clients::ClientState;
+use crate::state::run::large_cluster::{is_large_cluster, longest_delay};
+use crate::state::run::replicas::held_version;
 
 /// Replication always takes a moment, so a replica counts as behind only after this long.
 pub(super) const BEHIND_AFTER: Span = Span::from_ms(250);

@@ -13,11 +13,11 @@ use netsplit_sim::time::{Span, Time};
 
 use super::*;
 use crate::Lab;
-use crate::geometry::Size;
-use crate::run::selection::Target;
-use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{page, play_on, settle};
+use crate::state::geometry::Size;
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
 
 /// One node and one client each in Ashburn, London and Tokyo, and a single key.
 pub(crate) fn world(protocol: &str, settings: &[(&str, &str)]) -> Scenario {

@@ -5,10 +5,10 @@ use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{Key, NodeId};
 
 use super::state::{ChipDrag, Gesture};
-use crate::geometry::{Point, Rect};
 use crate::map::{Map, MapState};
-use crate::workspace::locks::Lock;
-use crate::workspace::{Event, Workspace};
+use crate::state::geometry::{Point, Rect};
+use crate::state::workspace::locks::Lock;
+use crate::state::workspace::{Event, Workspace};
 
 impl MapState {
     /// A chip under the pointer highlights its shard's replicas, and a node highlights its shards.

@@ -4,15 +4,15 @@ use netsplit_sim::ids::Endpoint;
 use netsplit_sim::setup::Position;
 
 use super::state::Gesture;
-use crate::geometry::{Point, WORLD_KM};
 use crate::map::messages::LISTED;
 use crate::map::picture::shown_links;
 use crate::map::{Map, MapState, texts};
-use crate::page::effect::Effect;
-use crate::page::keystroke::MapKey;
-use crate::run::selection::{Selected, Target};
+use crate::state::geometry::{Point, WORLD_KM};
+use crate::state::page::effect::Effect;
+use crate::state::page::keystroke::MapKey;
+use crate::state::run::selection::{Selected, Target};
+use crate::state::workspace::Workspace;
 use crate::units;
-use crate::workspace::Workspace;
 
 const KEY_STEP: f64 = 10.0;
 

@@ -13,13 +13,13 @@ use netsplit_sim::setup::Position;
 use netsplit_sim::sites::{Coordinates, SiteAction};
 
 use super::MapState;
-use crate::geometry::Point;
-use crate::page::effect::Effect;
-use crate::page::outbox::Tone;
-use crate::page::texts::FOLLOW_THE_BUTTONS;
-use crate::run::selection::{Selected, Target};
-use crate::workspace::Workspace;
-use crate::workspace::clock::Clock;
+use crate::state::geometry::Point;
+use crate::state::page::effect::Effect;
+use crate::state::page::outbox::Tone;
+use crate::state::page::texts::FOLLOW_THE_BUTTONS;
+use crate::state::run::selection::{Selected, Target};
+use crate::state::workspace::Workspace;
+use crate::state::workspace::clock::Clock;
 use state::{Drag, Gesture};
 
 impl MapState {

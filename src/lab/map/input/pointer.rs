@@ -3,17 +3,17 @@
 use netsplit_sim::ids::{ClientId, Endpoint};
 
 use super::state::{ChipDrag, Gesture};
-use crate::geometry::{Point, Rect};
+use crate::design::setup::relocation;
 use crate::map::messages::{FINGER_REACH, MOUSE_REACH};
 use crate::map::sharding_code::SHARDING;
 use crate::map::stroke::Stroke;
 use crate::map::{Map, MapState};
-use crate::page::panels::Panel;
-use crate::run::projection::unproject;
-use crate::run::selection::{Selected, Target};
-use crate::setup::relocation;
-use crate::workspace::Workspace;
-use crate::workspace::clock::Clock;
+use crate::state::geometry::{Point, Rect};
+use crate::state::page::panels::Panel;
+use crate::state::run::projection::unproject;
+use crate::state::run::selection::{Selected, Target};
+use crate::state::workspace::Workspace;
+use crate::state::workspace::clock::Clock;
 
 /// Movement below this many pixels doesn't start a drag.
 const SLACK: f64 = 5.0;

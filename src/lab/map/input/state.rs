@@ -4,9 +4,9 @@ use netsplit_sim::ids::{Endpoint, Key, NodeId, SiteId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::sites::Coordinates;
 
-use crate::geometry::Point;
 use crate::map::stroke::Stroke;
-use crate::run::selection::Target;
+use crate::state::geometry::Point;
+use crate::state::run::selection::Target;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Gesture {

@@ -5,9 +5,9 @@ use netsplit_sim::ids::Endpoint;
 use super::state::Gesture;
 use crate::map::stroke::{Stroke, TURNS, offset};
 use crate::map::{Map, MapState, texts};
-use crate::page::keystroke::MapKey;
-use crate::run::selection::Target;
-use crate::workspace::Workspace;
+use crate::state::page::keystroke::MapKey;
+use crate::state::run::selection::Target;
+use crate::state::workspace::Workspace;
 
 /// How long the map shows a button's stroke. The style sheet's animation ends before that.
 const SHOWN_MS: f64 = 2_000.0;

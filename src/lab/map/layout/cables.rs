@@ -5,12 +5,12 @@ use netsplit_sim::action::Action;
 use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::{ClientId, Endpoint, SiteId};
 
-use crate::geometry::{Curve, Point, Rect, step};
 use crate::map::Map;
 use crate::map::layout::cards::SIGN;
 use crate::map::layout::detail::CLIENT_LINES;
 use crate::map::sharding_code::SHARDING;
-use crate::run::selection::{Selected, Target};
+use crate::state::geometry::{Curve, Point, Rect, step};
+use crate::state::run::selection::{Selected, Target};
 
 /// With more sites than this, all their cables would hide the map.
 pub(crate) const ALL_CABLES: usize = 4;

@@ -5,7 +5,7 @@ use netsplit_sim::setup::Position;
 
 use super::routes::Routes;
 use super::tiles::Tiles;
-use crate::geometry::{Point, Rect, Size, View};
+use crate::state::geometry::{Point, Rect, Size, View};
 
 /// The height of the header with a site's name.
 pub const SIGN: f64 = 24.0;
@@ -13,7 +13,7 @@ pub const SIGN: f64 = 24.0;
 #[derive(Clone, Debug, PartialEq)]
 pub struct SiteCard {
     pub site: SiteId,
-    /// Its name in the scenario, and the name that it shows: see [`crate::run::Run::site_title`].
+    /// Its name in the scenario, and the name that it shows: see [`crate::state::run::Run::site_title`].
     pub name: String,
     pub title: String,
     /// The area that holds its nodes. From inside another site, only the header is shown.

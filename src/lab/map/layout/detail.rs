@@ -3,11 +3,11 @@
 pub use netsplit_shards::tile::label::text_width;
 use netsplit_sim::ids::{Endpoint, SiteId};
 
-use crate::geometry::{Point, Rect, Size};
 use crate::map::Map;
 use crate::map::layout::cards::SIGN;
 use crate::map::layout::watching::{SLIM, WIDE, client_card};
-use crate::run::large_cluster::{SMALL_RADIUS, is_large_cluster};
+use crate::state::geometry::{Point, Rect, Size};
+use crate::state::run::large_cluster::{SMALL_RADIUS, is_large_cluster};
 
 /// A level of detail and its inputs: the size of the map, the site that fills it, the number of nodes, and the
 /// number of columns in their summaries.

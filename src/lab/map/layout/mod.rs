@@ -17,7 +17,7 @@ use netsplit_sim::ids::Endpoint;
 use netsplit_sim::setup::Position;
 
 use super::Map;
-use crate::geometry::Point;
+use crate::state::geometry::Point;
 
 impl Map<'_> {
     /// An endpoint's position, or its drag position while it is dragged.
@@ -61,9 +61,9 @@ mod tests {
     use netsplit_sim::ids::{ClientId, NodeId};
 
     use super::*;
-    use crate::geometry::Size;
-    use crate::run::side::Side;
     use crate::shell::tests::driver::Driver;
+    use crate::state::geometry::Size;
+    use crate::state::run::side::Side;
 
     #[test]
     fn endpoints_without_positions_do_not_overlap() {

@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 use netsplit_sim::ids::{Endpoint, EndpointKind, SiteId};
 
-use crate::geometry::{Point, Rect, Size};
 use crate::map::layout::cards::{Layout, SIGN, SiteCard};
 use crate::map::layout::detail::{CROWN, Detail, Extent, text_width};
 use crate::map::layout::routes::Routes;
@@ -14,8 +13,9 @@ use crate::map::layout::separation::{GAPS, GAPS_FOR_ARROWS, WIDE_GAPS, in_grid, 
 use crate::map::picture::TAG_HEIGHT;
 use crate::map::sharding_code::SHARDING;
 use crate::map::{Map, north};
-use crate::run::large_cluster::{is_large_cluster, seed};
-use crate::run::projection::project;
+use crate::state::geometry::{Point, Rect, Size};
+use crate::state::run::large_cluster::{is_large_cluster, seed};
+use crate::state::run::projection::project;
 
 /// The gap between two nodes or clients.
 const ENDPOINT_GAP: f64 = 12.0;

@@ -5,8 +5,8 @@ use std::cell::RefCell;
 use netsplit_sim::ids::Endpoint;
 
 use super::cards::SIGN;
-use crate::geometry::{Curve, Point, Rect, Size};
 use crate::map::Map;
+use crate::state::geometry::{Curve, Point, Rect, Size};
 
 /// A shorter arrow would be only its head.
 const SHORTEST: f64 = 22.0;

@@ -5,7 +5,7 @@
 
 use netsplit_sim::collections::sorting::InOrder;
 
-use crate::geometry::{Point, Rect, Size};
+use crate::state::geometry::{Point, Rect, Size};
 
 /// The gap at the edge of the map.
 const EDGE: f64 = 4.0;

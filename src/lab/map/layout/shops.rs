@@ -3,10 +3,10 @@
 
 use netsplit_sim::ids::{ClientId, Endpoint};
 
-use crate::geometry::{Point, Rect};
 use crate::map::Map;
 use crate::map::layout::detail::Extent;
 use crate::map::picture::{CLIENT_RADIUS, NODE_RADIUS};
+use crate::state::geometry::{Point, Rect};
 
 /// The least distance of a character from nodes and from other characters, in pixels.
 const APART: f64 = NODE_RADIUS + CLIENT_RADIUS + 32.0;

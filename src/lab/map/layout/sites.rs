@@ -6,9 +6,9 @@ use netsplit_sim::ids::{Endpoint, SiteId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::sites::{Coordinates, SiteAction};
 
-use crate::geometry::{Point, Rect};
 use crate::map::{Map, texts};
-use crate::run::projection::{EDGE_KM, difference, project, sum, unproject};
+use crate::state::geometry::{Point, Rect};
+use crate::state::run::projection::{EDGE_KM, difference, project, sum, unproject};
 
 /// The greatest width at which the world map is drawn, in pixels.
 const WIDEST: f64 = 60_000.0;

@@ -3,8 +3,8 @@
 
 use netsplit_sim::collections::sorting::InOrder;
 
-use crate::geometry::{Rect, Size};
 use crate::map::{Map, MapState};
+use crate::state::geometry::{Rect, Size};
 
 const EDGE: f64 = 5.0;
 /// The places of one to six cards, as fractions of the free width and height. From four on, they are listed row by row.
@@ -89,7 +89,7 @@ impl Map<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::Point;
+    use crate::state::geometry::Point;
 
     fn places(centres: [(f64, f64); 3]) -> Option<[(f64, f64); 3]> {
         places_beside_pair(&centres.map(|(x, y)| Rect::around(Point::new(x, y), 50.0, 70.0)))

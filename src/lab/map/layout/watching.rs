@@ -3,9 +3,9 @@
 use netsplit_sim::ids::{ClientId, Key};
 
 use super::detail::Extent;
-use crate::geometry::Point;
 use crate::map::Map;
-use crate::run::values::Values;
+use crate::state::geometry::Point;
+use crate::state::run::values::Values;
 
 const NARROWEST_FOR_CARDS: f64 = 600.0;
 const LOWEST_FOR_ALL_ARROWS: f64 = 280.0;

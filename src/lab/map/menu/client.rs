@@ -10,7 +10,7 @@ use super::model::{Command, Menu};
 use super::texts;
 use crate::map::Map;
 use crate::map::sharding_code::SHARDING;
-use crate::run::values::colours::{Seen, last_seen};
+use crate::state::run::values::colours::{Seen, last_seen};
 use crate::{describe, units};
 
 /// The most elements of a set that can be removed from the menu.

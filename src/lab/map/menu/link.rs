@@ -10,9 +10,9 @@ use netsplit_sim::time::Span;
 
 use super::model::{Command, Menu};
 use super::texts;
+use crate::design::setup::controls::{self, AppliesFrom, list};
 use crate::map::Map;
 use crate::map::picture::Cut;
-use crate::setup::controls::{self, AppliesFrom, list};
 use crate::{describe, units};
 
 /// The most links of a cable that are listed: those between two sites of 16 nodes.

@@ -15,7 +15,7 @@ use netsplit_sim::ids::EndpointKind;
 
 use super::Map;
 use super::menu::model::Menu;
-use crate::run::selection::Target;
+use crate::state::run::selection::Target;
 
 impl Map<'_> {
     pub fn menu_of(&self, target: Target) -> Option<Menu> {

@@ -5,8 +5,8 @@ use netsplit_scenario::model::Lock;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{EventId, NodeId, SiteId};
 
-use crate::setup::controls::Control;
-use crate::workspace::locks::lock_of;
+use crate::design::setup::controls::Control;
+use crate::state::workspace::locks::lock_of;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {

@@ -10,10 +10,10 @@ use netsplit_sim::time::Span;
 
 use super::model::{Command, Item, Menu};
 use super::texts;
+use crate::design::setup::controls::{self, AppliesFrom, Form, list};
 use crate::map::Map;
 use crate::map::sharding_code::SHARDING;
-use crate::run::large_cluster::longest_delay;
-use crate::setup::controls::{self, AppliesFrom, Form, list};
+use crate::state::run::large_cluster::longest_delay;
 use crate::{describe, units};
 
 /// How much longer each flush takes when the menu slows a disk.

@@ -1,8 +1,8 @@
 //! Finds a place for a menu: beside its subject, and inside the window.
 
-use crate::geometry::{Point, Rect, Size};
 use crate::map::Map;
 use crate::map::picture::{endpoint_areas, shown_links};
+use crate::state::geometry::{Point, Rect, Size};
 
 /// The gap between a menu and its subject.
 const GAP: f64 = 12.0;
@@ -59,10 +59,10 @@ fn shared_area(a: &Rect, b: &Rect) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::examples::{WELCOME, place_of};
-    use crate::run::side::Side;
     use crate::shell::tests::driver::Driver;
     use crate::shell::tests::{lab, settle};
+    use crate::state::examples::{WELCOME, place_of};
+    use crate::state::run::side::Side;
 
     /// The sizes in a window of 1280 × 720.
     const MENU: Size = Size { width: 264.0, height: 370.0 };

@@ -77,7 +77,7 @@ impl Map<'_> {
             _ if !shards.map.nodes.contains(&node) => {
                 vec![item("join", texts::JOIN, texts::JOIN_HINT, Reshape::Join(node))]
             }
-            _ if crate::sharding::actions::is_only_controller(self.run, node) => Vec::new(),
+            _ if crate::design::sharding::actions::is_only_controller(self.run, node) => Vec::new(),
             Status::Down => {
                 vec![rare(item("remove", texts::REMOVE, remove, Reshape::Remove(node))), leave()]
             }

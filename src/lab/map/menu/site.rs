@@ -12,7 +12,7 @@ use netsplit_sim::sites::SiteAction;
 use super::model::{Command, Item, Menu};
 use super::texts;
 use crate::map::Map;
-use crate::run::selection::Target;
+use crate::state::run::selection::Target;
 use crate::units;
 
 impl Map<'_> {
@@ -56,7 +56,7 @@ impl Map<'_> {
     }
 
     /// The places that a node, a client or a site can move to: the other sites, then the cities with their cloud regions. Each comes with
-    /// its name for [`relocation::move_to`](crate::setup::relocation::move_to).
+    /// its name for [`relocation::move_to`](crate::design::setup::relocation::move_to).
     pub fn places_for(&self, target: Target) -> Vec<(String, String)> {
         let names = &self.run.names;
         let own = match target {

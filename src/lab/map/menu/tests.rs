@@ -6,11 +6,11 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
 use crate::Lab;
-use crate::geometry::Size;
 use crate::map::health::tests::{running, world};
-use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{play_on, settle};
+use crate::state::geometry::Size;
+use crate::state::run::side::Side;
 
 /// Chooses an item in the menu of Ashburn–Tokyo. Returns false if there is no such item.
 fn choose(lab: &mut Lab, name: &str) -> bool {

@@ -2,7 +2,7 @@
 
 use netsplit_sim::ids::NodeId;
 
-use crate::geometry::{Curve, Point, Rect};
+use crate::state::geometry::{Curve, Point, Rect};
 
 pub const VOTE_FONT_SIZE: f64 = 14.0;
 /// Of the tally of a held round.

@@ -10,11 +10,11 @@ use netsplit_sim::time::{Span, Time};
 
 use super::links::{covered, obstacles};
 use super::{MapPicture, texts};
-use crate::geometry::{Point, Rect};
 use crate::map::Map;
 use crate::map::layout::detail::text_width;
-use crate::run::Run;
-use crate::run::causes::labels::clock_offset;
+use crate::state::geometry::{Point, Rect};
+use crate::state::run::Run;
+use crate::state::run::causes::labels::clock_offset;
 use crate::units;
 
 pub const TAG_FONT_SIZE: f64 = 14.0;

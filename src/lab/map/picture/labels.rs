@@ -6,9 +6,9 @@ use netsplit_geometry::text_width;
 use super::election::{Tally, VOTE_FONT_SIZE, VoteArrow, VoteKind};
 use super::space::{Space, along, around, nearest_first};
 use super::{Cut, Housing, MapPicture, NodeMark};
-use crate::geometry::{Curve, Point, Rect};
 use crate::map::Map;
 use crate::map::layout::detail::{CROWN, Detail};
+use crate::state::geometry::{Curve, Point, Rect};
 
 const STEP_RADIUS: f64 = 11.0;
 const HELD_SCALES: [f64; 3] = [1.0, 0.8, 0.62];

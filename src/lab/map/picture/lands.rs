@@ -2,8 +2,8 @@
 
 use netsplit_sim::ids::Endpoint;
 
-use crate::geometry::{Point, Size};
 use crate::map::Map;
+use crate::state::geometry::{Point, Size};
 
 /// The background regions during a partition.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -2,7 +2,7 @@
 
 use super::texts;
 use crate::map::layout::detail::text_width;
-use crate::run::time_scale::milliseconds;
+use crate::state::run::time_scale::milliseconds;
 
 /// The mean latency of one client's reads, or of its writes.
 #[derive(Clone, Copy, Debug, PartialEq)]

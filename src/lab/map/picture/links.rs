@@ -7,14 +7,14 @@ use netsplit_sim::time::Span;
 
 use super::lands::lands;
 use super::{Cut, shown_links, texts};
-use crate::geometry::{Curve, Line, Point, Rect, place_labels};
 use crate::map::Map;
 use crate::map::layout::detail::{CROWN, Detail, text_width};
 use crate::map::round_trip::RoundTrip;
 use crate::map::sharding_code::SHARDING;
-use crate::run::causes::Wait;
-use crate::run::large_cluster::is_large_cluster;
-use crate::run::time_scale::milliseconds as ms;
+use crate::state::geometry::{Curve, Line, Point, Rect, place_labels};
+use crate::state::run::causes::Wait;
+use crate::state::run::large_cluster::is_large_cluster;
+use crate::state::run::time_scale::milliseconds as ms;
 use crate::units;
 
 /// With more links than this, only those of the selected endpoint have labels.

@@ -24,13 +24,13 @@ use netsplit_sim::ids::{ClientId, Endpoint, NodeId, SiteId};
 use netsplit_sim::setup::Home;
 
 use super::Map;
-use crate::geometry::{Curve, Point, Size};
 use crate::map::layout::cards::SiteCard;
 use crate::map::layout::detail::{Detail, text_width};
 use crate::map::sharding_code::SHARDING;
-use crate::on_demand::Opaque;
-use crate::run::account::Consequence;
-use crate::run::projection::project;
+use crate::state::geometry::{Curve, Point, Size};
+use crate::state::on_demand::Opaque;
+use crate::state::run::account::Consequence;
+use crate::state::run::projection::project;
 use crate::{describe, units};
 use endpoints::Marks;
 use netsplit_shards::Shards;

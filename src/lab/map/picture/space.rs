@@ -4,10 +4,10 @@ use netsplit_geometry::text_width;
 use netsplit_sim::collections::sorting::InOrder;
 
 use super::{Housing, MapPicture};
-use crate::geometry::{Curve, Point, Rect, Size};
 use crate::map::Map;
 use crate::map::layout::cards::SIGN;
 use crate::map::layout::detail::{CROWN, Detail};
+use crate::state::geometry::{Curve, Point, Rect, Size};
 
 /// A label may cover the border of a card.
 const BORDER: f64 = 3.0;

@@ -9,8 +9,8 @@ use super::endpoints::Marks;
 use super::space::Space;
 use super::values::ClientValues;
 use super::{ClientLatency, ClientMark, Cut, FaultKind, MapPicture, TAG_HEIGHT};
-use crate::geometry::{Point, Rect};
 use crate::map::Map;
+use crate::state::geometry::{Point, Rect};
 
 /// With more nodes, the links' round trips compete with the arrows.
 const MOST_WITH_LINK_LABELS: usize = 3;

@@ -6,11 +6,11 @@ use netsplit_sim::ids::Endpoint;
 
 use super::lands::regions;
 use super::{MapPicture, texts};
-use crate::geometry::{Point, Rect};
 use crate::map::Map;
 use crate::map::input::state::Gesture;
 use crate::map::layout::detail::text_width;
 use crate::map::stroke::Stroke;
+use crate::state::geometry::{Point, Rect};
 use crate::units;
 
 const FONT_SIZE: f64 = 17.0;

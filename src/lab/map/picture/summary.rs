@@ -6,10 +6,10 @@ use netsplit_sim::ids::Endpoint;
 
 use super::{LinkMark, texts};
 use crate::describe::{self, facts};
-use crate::geometry::{Curve, Point, step};
 use crate::map::Map;
 use crate::map::layout::detail::Detail;
 use crate::map::menu::model::Menu;
+use crate::state::geometry::{Curve, Point, step};
 use crate::units;
 
 /// The most facts that a line names. It counts the others.

@@ -4,10 +4,10 @@ use netsplit_geometry::text_width;
 
 use super::MapPicture;
 use super::links::LABEL;
-use crate::geometry::Rect;
 use crate::map::flights::Flight;
 use crate::map::layout::cards::SIGN;
 use crate::map::layout::detail::Detail;
+use crate::state::geometry::Rect;
 
 /// How far a cross reaches from its middle.
 const REACH: f64 = 5.0;

@@ -15,10 +15,10 @@ use netsplit_sim::ids::{Endpoint, Key, NodeId};
 use netsplit_sim::setup::Home;
 
 use super::{ClientMark, NodeMark, joined, texts};
-use crate::geometry::{Point, Rect};
 use crate::map::Map;
 use crate::map::health::ReplicaState;
-use crate::on_demand::Opaque;
+use crate::state::geometry::{Point, Rect};
+use crate::state::on_demand::Opaque;
 
 /// The most operations that are searched for a client's latest requests.
 const LOOK_BACK: usize = 200;

@@ -3,9 +3,9 @@
 use super::faults::{TAG_FONT_SIZE, TAG_HEIGHT};
 use super::links::covered;
 use super::texts;
-use crate::geometry::{Point, Rect};
 use crate::map::Map;
 use crate::map::layout::detail::text_width;
+use crate::state::geometry::{Point, Rect};
 use crate::units;
 
 /// The gap to the edge of the map.

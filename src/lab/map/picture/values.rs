@@ -5,13 +5,13 @@ use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
 use netsplit_sim::reasons::Reason;
 
 use super::{joined, texts};
-use crate::geometry::{Curve, Point};
 use crate::map::Map;
-use crate::run::Run;
-use crate::run::values::copies::{Held, is_confirmed};
-use crate::run::values::history::Content;
-use crate::run::values::owners::ARRIVING;
-use crate::run::values::{Look, Loss, ValueTile, Values};
+use crate::state::geometry::{Curve, Point};
+use crate::state::run::Run;
+use crate::state::run::values::copies::{Held, is_confirmed};
+use crate::state::run::values::history::Content;
+use crate::state::run::values::owners::ARRIVING;
+use crate::state::run::values::{Look, Loss, ValueTile, Values};
 use crate::units;
 
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -7,11 +7,11 @@ use netsplit_sim::setup::Position;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Span;
 
-use crate::geometry::Point;
 use crate::map::input::state::Drag;
-use crate::run::Run;
-use crate::run::projection::{project, sum};
-use crate::run::selection::Target;
+use crate::state::geometry::Point;
+use crate::state::run::Run;
+use crate::state::run::projection::{project, sum};
+use crate::state::run::selection::Target;
 
 /// How long the map compares with the old position after a drop.
 const DROP_LASTS: Span = Span::from_s(8);

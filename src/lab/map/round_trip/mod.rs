@@ -21,7 +21,7 @@ use netsplit_sim::time::Span;
 
 use super::Map;
 use crate::map::input::state::{Drag, Gesture};
-use crate::run::causes::Wait;
+use crate::state::run::causes::Wait;
 use last_drag::last_drag;
 use legs::{Leg, legs};
 

@@ -7,7 +7,7 @@ use netsplit_scenario::request_trace::RequestTrace;
 use netsplit_sim::history::{CallKind, Operation};
 use netsplit_sim::time::{Span, Time};
 
-use crate::run::Run;
+use crate::state::run::Run;
 
 /// Only this many clients are sampled.
 const CLIENTS: usize = 32;

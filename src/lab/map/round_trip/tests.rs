@@ -11,14 +11,14 @@ use netsplit_sim::ids::{NodeId, SiteId};
 
 use super::*;
 use crate::Lab;
-use crate::geometry::{Point, Rect, Size};
 use crate::map::health::tests::{running, with, world};
 use crate::map::layout::detail::text_width;
-use crate::run::projection::project;
-use crate::run::selection::Target;
-use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::play_on;
+use crate::state::geometry::{Point, Rect, Size};
+use crate::state::run::projection::project;
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
 
 /// Drags Tokyo to a city, and returns the function that drops it.
 pub(crate) fn drag_tokyo(lab: &mut Lab, city: &str) -> impl Fn(&mut Lab) + use<> {

@@ -5,10 +5,10 @@ use netsplit_sim::ids::{ClientId, OpId};
 
 use super::pairing::latency_differs;
 use crate::map::picture::ClientLatency;
-use crate::run::Run;
-use crate::run::account::Account;
-use crate::run::account::incident::ChangeKind;
-use crate::run::time_scale::milliseconds;
+use crate::state::run::Run;
+use crate::state::run::account::Account;
+use crate::state::run::account::incident::ChangeKind;
+use crate::state::run::time_scale::milliseconds;
 
 /// In standard errors. The map has many numbers, so at the meter's threshold one of them would often change by chance.
 const SIGNIFICANT: f64 = 4.0;

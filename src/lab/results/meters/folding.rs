@@ -3,9 +3,9 @@
 use super::numbers::Kind;
 use super::{Meters, MetersView};
 use crate::results::status::Tone;
-use crate::run::Run;
-use crate::run::account::Consequence;
-use crate::run::changes::is_change;
+use crate::state::run::Run;
+use crate::state::run::account::Consequence;
+use crate::state::run::changes::is_change;
 
 impl Meters {
     /// The meter stays open until the run changes.

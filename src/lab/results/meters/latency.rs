@@ -6,8 +6,8 @@ use netsplit_sim::setup::{Mix, Pace};
 use super::numbers::{self, Headline, Kind};
 use super::sharding_code::SHARDING;
 use super::strips::Source;
-use crate::run::side::Side;
-use crate::workspace::runs::Runs;
+use crate::state::run::side::Side;
+use crate::state::workspace::runs::Runs;
 
 /// The latency of reads, or of writes.
 pub(super) struct Latency {

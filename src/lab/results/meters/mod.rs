@@ -27,12 +27,12 @@ use netsplit_sim::ids::{ClientId, Key, OpId};
 use netsplit_sim::time::{Span, Time};
 
 use crate::map::picture::ClientLatency;
-use crate::run::Run;
-use crate::run::account::windows::Windows;
-use crate::run::causes::Subject;
-use crate::run::side::{PerSide, Side};
-use crate::workspace::clock::Clock;
-use crate::workspace::runs::Runs;
+use crate::state::run::Run;
+use crate::state::run::account::windows::Windows;
+use crate::state::run::causes::Subject;
+use crate::state::run::side::{PerSide, Side};
+use crate::state::workspace::clock::Clock;
+use crate::state::workspace::runs::Runs;
 use clients::Clients;
 use numbers::{Count, Headline, Kind, Tone};
 use sharding_code::SHARDING;

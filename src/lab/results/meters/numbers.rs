@@ -5,10 +5,10 @@ use netsplit_scenario::model::Client;
 
 use super::strips::Source;
 use super::texts;
-use crate::run::account::windows::Windows;
-use crate::run::causes::Subject;
-use crate::run::side::Side;
-use crate::run::time_scale::{milliseconds, whole_percent};
+use crate::state::run::account::windows::Windows;
+use crate::state::run::causes::Subject;
+use crate::state::run::side::Side;
+use crate::state::run::time_scale::{milliseconds, whole_percent};
 use crate::units;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,8 +5,8 @@ use netsplit_scenario::model::Client;
 
 use super::numbers::{Headline, Kind, Number, Tone};
 use super::texts;
-use crate::run::side::Side;
-use crate::run::time_scale::milliseconds;
+use crate::state::run::side::Side;
+use crate::state::run::time_scale::milliseconds;
 use crate::units;
 
 /// A change is emphasised if it is larger than this many standard errors.

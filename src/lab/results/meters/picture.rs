@@ -5,8 +5,8 @@ use netsplit_geometry::text_width;
 use super::numbers::{Headline, Kind};
 use super::strips::Strip;
 use super::{Meter, MetersView, shards, texts};
-use crate::geometry::Size;
 use crate::markup::escaped;
+use crate::state::geometry::Size;
 
 /// In pixels.
 const WIDTH: f64 = 440.0;
@@ -162,7 +162,7 @@ mod tests {
     #[test]
     fn the_labels_of_the_shards_do_not_overlap() {
         let mut lab = lab();
-        lab.open_example(crate::examples::place_of("six-shards"));
+        lab.open_example(crate::state::examples::place_of("six-shards"));
         settle(&mut lab);
         play_on(&mut lab, 3_000);
         let (svg, size) = with_meters("", Size { width: 800.0, height: 400.0 }, &lab.meters_view());

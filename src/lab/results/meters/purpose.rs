@@ -12,10 +12,10 @@ use super::strips::{Label, Strip};
 use super::timeline::position;
 use super::{Meter, texts};
 use crate::results::checks::result_label;
-use crate::run::Run;
-use crate::run::causes::Subject;
-use crate::run::side::Side;
-use crate::workspace::runs::Runs;
+use crate::state::run::Run;
+use crate::state::run::causes::Subject;
+use crate::state::run::side::Side;
+use crate::state::workspace::runs::Runs;
 
 /// Does nothing in a comparison of protocols with different purposes, which need a common measure.
 pub(super) fn adapt([latency, consistency, _]: &mut [Meter; 3], runs: &mut Runs, axis: Window) {

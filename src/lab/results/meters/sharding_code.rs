@@ -1,4 +1,4 @@
-//! The parts of the meters that [load on demand](crate::on_demand): the shards' rows, and the throughput meter.
+//! The parts of the meters that [load on demand](crate::state::on_demand): the shards' rows, and the throughput meter.
 
 use netsplit_scenario::metrics::meters::Window;
 
@@ -8,11 +8,11 @@ use super::strips::Source;
 use super::timeline::Flag;
 use super::under_load::{self, Bases, Basis};
 use super::{Meter, throughput};
-use crate::on_demand::OnDemand;
-use crate::run::Run;
-use crate::run::account::windows::Windows;
-use crate::run::side::Side;
-use crate::workspace::runs::Runs;
+use crate::state::on_demand::OnDemand;
+use crate::state::run::Run;
+use crate::state::run::account::windows::Windows;
+use crate::state::run::side::Side;
+use crate::state::workspace::runs::Runs;
 
 pub(super) struct Code {
     pub(super) excluded: fn(&Runs, Option<Window>, bool) -> Option<Excluded>,

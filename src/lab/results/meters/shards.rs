@@ -8,11 +8,11 @@ use super::strips::{Label, Strip};
 use super::texts;
 use super::timeline::Flag;
 use super::under_load::Bases;
-use crate::run::Run;
-use crate::run::side::Side;
-use crate::setup::headline::listed;
+use crate::design::setup::headline::listed;
+use crate::state::run::Run;
+use crate::state::run::side::Side;
+use crate::state::workspace::runs::Runs;
 use crate::units;
-use crate::workspace::runs::Runs;
 
 /// The most shards that all get a row, and how many of the worst get one if there are more.
 const ROWS: (usize, usize) = (8, 5);

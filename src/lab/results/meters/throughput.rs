@@ -13,12 +13,12 @@ use super::numbers::{Headline, Kind, Number, Tone};
 use super::strips::{Label, Source, Strip};
 use super::timeline::{Flag, position};
 use super::{Meter, texts};
-use crate::run::Run;
-use crate::run::account::windows::Windows;
-use crate::run::causes::Subject;
-use crate::run::side::Side;
+use crate::state::run::Run;
+use crate::state::run::account::windows::Windows;
+use crate::state::run::causes::Subject;
+use crate::state::run::side::Side;
+use crate::state::workspace::runs::Runs;
 use crate::units;
-use crate::workspace::runs::Runs;
 
 /// The number of periods along the axis. Shorter ones would mostly show the randomness of arrivals.
 const PERIODS: u64 = 20;

@@ -12,10 +12,10 @@ use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::{Span, Time};
 
 use super::texts;
-use crate::run::Run;
-use crate::run::changes::{Change, is_change};
-use crate::run::side::Side;
-use crate::run::time_scale::{LONGEST_MS, REQUESTS_IN_VIEW, SHORTEST_MS, round_trip_ms};
+use crate::state::run::Run;
+use crate::state::run::changes::{Change, is_change};
+use crate::state::run::side::Side;
+use crate::state::run::time_scale::{LONGEST_MS, REQUESTS_IN_VIEW, SHORTEST_MS, round_trip_ms};
 use crate::units;
 
 /// Only this many of the latest flags of each kind are shown.

@@ -9,11 +9,11 @@ use netsplit_sim::time::Span;
 
 use super::numbers::{Headline, Kind, Number, Tone, culprit};
 use super::{texts, throughput};
-use crate::run::Run;
-use crate::run::account::windows::Windows;
-use crate::run::load_view::total_rate;
-use crate::run::side::{PerSide, Side};
-use crate::run::time_scale::whole_percent;
+use crate::state::run::Run;
+use crate::state::run::account::windows::Windows;
+use crate::state::run::load_view::total_rate;
+use crate::state::run::side::{PerSide, Side};
+use crate::state::run::time_scale::whole_percent;
 
 pub(super) type Bases = PerSide<Option<Basis>>;
 

@@ -6,11 +6,11 @@ use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
 use super::{Status, Tone, texts};
-use crate::run::Run;
-use crate::run::account::Consequence;
-use crate::run::account::damage::Damage;
-use crate::run::causes::Subject;
-use crate::run::causes::cause::Cause;
+use crate::state::run::Run;
+use crate::state::run::account::Consequence;
+use crate::state::run::account::damage::Damage;
+use crate::state::run::causes::Subject;
+use crate::state::run::causes::cause::Cause;
 use crate::units;
 
 /// `None` unless the damage is the worst consequence.

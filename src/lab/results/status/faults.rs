@@ -12,13 +12,13 @@ use netsplit_sim::time::{Span, Time};
 
 use super::result::serves_everyone;
 use super::{Status, Tone, texts};
-use crate::run::Run;
-use crate::run::account::incident::STEADY;
-use crate::run::causes::Subject;
-use crate::run::causes::cause::{Cause, merged};
-use crate::run::causes::clauses::as_clause;
-use crate::run::causes::faults::Faults;
-use crate::run::causes::unserved::{is_stalled, is_unserved};
+use crate::state::run::Run;
+use crate::state::run::account::incident::STEADY;
+use crate::state::run::causes::Subject;
+use crate::state::run::causes::cause::{Cause, merged};
+use crate::state::run::causes::clauses::as_clause;
+use crate::state::run::causes::faults::Faults;
+use crate::state::run::causes::unserved::{is_stalled, is_unserved};
 use crate::units;
 
 /// How many stale reads are examined, and how many operations before each.

@@ -5,10 +5,10 @@ use netsplit_sim::ids::NodeId;
 
 use super::faults::unreachable_from;
 use super::{Status, Tone, texts};
-use crate::run::Run;
-use crate::run::causes::cause::Cause;
-use crate::run::causes::clauses::in_brackets;
-use crate::run::causes::faults::Faults;
+use crate::state::run::Run;
+use crate::state::run::causes::cause::Cause;
+use crate::state::run::causes::clauses::in_brackets;
+use crate::state::run::causes::faults::Faults;
 use crate::units;
 
 pub(super) fn without_leader(run: &Run, why: Leaderless, faults: &Faults<'_>) -> Status {

@@ -11,10 +11,10 @@ use netsplit_sim::ids::NodeId;
 use super::sharding_code::SHARDING;
 use super::{Status, Tone, texts};
 use crate::results::meters::throughput;
-use crate::run::Run;
-use crate::run::causes::Subject;
-use crate::run::causes::faults::Faults;
-use crate::run::causes::overload::Overload;
+use crate::state::run::Run;
+use crate::state::run::causes::Subject;
+use crate::state::run::causes::faults::Faults;
+use crate::state::run::causes::overload::Overload;
 use crate::units;
 
 /// The last change to the cluster, and its effect.

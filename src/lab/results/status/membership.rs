@@ -7,8 +7,8 @@ use netsplit_sim::frame::Status::Up;
 use netsplit_sim::ids::NodeId;
 
 use super::texts;
-use crate::run::Run;
-use crate::run::changes::is_change;
+use crate::state::run::Run;
+use crate::state::run::changes::is_change;
 
 fn refusal(run: &Run) -> Option<String> {
     let script = &run.session.scenario().script;

@@ -26,18 +26,18 @@ use netsplit_sim::time::Time;
 
 use self::sharding_code::SHARDING;
 use self::steady::Context;
-use crate::examples;
+use crate::design::setup::headline::note;
 use crate::map::MapState;
 use crate::map::layout::cables::ALL_CABLES;
-use crate::page::emphasis::{Screens, for_screen, lead, plain};
-use crate::run::Run;
-use crate::run::account::Consequence;
-use crate::run::causes::cause::Cause;
-use crate::run::causes::faults::Faults;
-use crate::run::causes::{Subject, Wait};
-use crate::run::side::Side;
-use crate::setup::headline::note;
-use crate::workspace::Workspace;
+use crate::state::examples;
+use crate::state::page::emphasis::{Screens, for_screen, lead, plain};
+use crate::state::run::Run;
+use crate::state::run::account::Consequence;
+use crate::state::run::causes::cause::Cause;
+use crate::state::run::causes::faults::Faults;
+use crate::state::run::causes::{Subject, Wait};
+use crate::state::run::side::Side;
+use crate::state::workspace::Workspace;
 
 /// A longer note, in characters, doesn't fit in the headline of a phone.
 const SHORT_NOTE: usize = 80;
@@ -55,7 +55,7 @@ pub enum Tone {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Status {
-    /// With the markup of [`crate::page::emphasis`].
+    /// With the markup of [`crate::state::page::emphasis`].
     pub text: String,
     /// A second, quieter line, with the same markup. Narrow screens leave it out.
     pub detail: String,

@@ -4,8 +4,8 @@ use netsplit_shards::moves::{Alternative, Cause, Change, KeyMove, Moves, headlin
 use netsplit_sim::ids::NodeId;
 
 use super::{Status, Tone, texts};
-use crate::run::Run;
-use crate::setup::headline::listed;
+use crate::design::setup::headline::listed;
+use crate::state::run::Run;
 use crate::units;
 
 /// More nodes than this are counted and not named.

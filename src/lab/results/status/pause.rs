@@ -6,12 +6,12 @@ use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Span;
 
 use super::{Status, Tone, texts};
-use crate::run::Run;
-use crate::run::account::Consequence;
-use crate::run::account::pauses::{Pause, Scope};
-use crate::run::causes::Subject;
-use crate::run::causes::unserved::is_unserved;
-use crate::setup::headline::listed;
+use crate::design::setup::headline::listed;
+use crate::state::run::Run;
+use crate::state::run::account::Consequence;
+use crate::state::run::account::pauses::{Pause, Scope};
+use crate::state::run::causes::Subject;
+use crate::state::run::causes::unserved::is_unserved;
 use crate::units;
 
 /// More shards than this are counted instead of named.

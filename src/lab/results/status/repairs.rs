@@ -7,12 +7,12 @@ use netsplit_sim::frame::{NodeFrame, Status as NodeStatus};
 use netsplit_sim::time::Span;
 
 use super::texts;
-use crate::page::effect::Effect;
-use crate::run::Run;
-use crate::run::side::Side;
-use crate::workspace::Workspace;
-use crate::workspace::editing::Reach;
-use crate::workspace::locks::lock_of;
+use crate::state::page::effect::Effect;
+use crate::state::run::Run;
+use crate::state::run::side::Side;
+use crate::state::workspace::Workspace;
+use crate::state::workspace::editing::Reach;
+use crate::state::workspace::locks::lock_of;
 
 /// Heal is the third button: see [`super::can_heal`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,10 +3,10 @@
 use netsplit_sim::time::Time;
 
 use super::{Status, Tone, texts};
-use crate::run::Run;
-use crate::run::account::Consequence;
-use crate::run::account::incident::ChangeKind;
-use crate::workspace::clock::Clock;
+use crate::state::run::Run;
+use crate::state::run::account::Consequence;
+use crate::state::run::account::incident::ChangeKind;
+use crate::state::workspace::clock::Clock;
 
 /// A problem stays on the screen for at least this long, in milliseconds of real time.
 const SHORTEST_MS: f64 = 1_000.0;
@@ -99,12 +99,12 @@ mod tests {
 
     use super::*;
     use crate::Lab;
+    use crate::compare::trade::tests::{press, try_remedies};
+    use crate::explain::why::tests::{SYNCHRONOUS, TOKYO, isolate, three_cities};
     use crate::results::meters::numbers::Kind;
-    use crate::results::why::tests::{SYNCHRONOUS, TOKYO, isolate, three_cities};
-    use crate::run::side::Side;
     use crate::shell::tests::driver::Driver;
     use crate::shell::tests::play_on;
-    use crate::trade::tests::{press, try_remedies};
+    use crate::state::run::side::Side;
 
     fn result(lab: &mut Lab) -> (&'static str, Option<Kind>) {
         let (Headline { gain, status, .. }, view) =

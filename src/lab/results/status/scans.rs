@@ -7,7 +7,7 @@ use netsplit_sim::history::Many;
 use netsplit_sim::time::Span;
 
 use super::texts;
-use crate::run::Run;
+use crate::state::run::Run;
 
 /// The numbers change once in this time, so that they can be read.
 const STEP: Span = Span::from_s(1);
@@ -39,11 +39,11 @@ pub(super) fn sentence(run: &Run) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::design::setup::headline::Phrase;
+    use crate::design::setup::headline::tests::{begun, choose};
     use crate::results::status::tests::said;
-    use crate::run::side::Side;
-    use crate::setup::headline::Phrase;
-    use crate::setup::headline::tests::{begun, choose};
     use crate::shell::tests::play_on;
+    use crate::state::run::side::Side;
 
     /// The shards that a scan contacts, all shards, and the busiest shard's percentage of the load.
     fn numbers(sentence: &str) -> Vec<f64> {

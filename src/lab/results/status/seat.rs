@@ -5,8 +5,8 @@ use netsplit_sim::ids::{ClientId, Key};
 use netsplit_sim::time::Span;
 
 use super::texts;
-use crate::run::Run;
-use crate::setup::headline::listed;
+use crate::design::setup::headline::listed;
+use crate::state::run::Run;
 use crate::units;
 
 /// `None` if the run is about more than one seat.

@@ -1,8 +1,8 @@
-//! The sentences that [load on demand](crate::on_demand): those about shards, and those about the load.
+//! The sentences that [load on demand](crate::state::on_demand): those about shards, and those about the load.
 
 use super::{Status, health, load, moves, scans};
-use crate::on_demand::OnDemand;
-use crate::run::Run;
+use crate::state::on_demand::OnDemand;
+use crate::state::run::Run;
 
 pub(super) struct Code {
     pub(super) outage: fn(&Run) -> Option<Status>,

@@ -9,10 +9,10 @@ use super::faults::lag;
 use super::sharding_code::SHARDING;
 use super::{Status, Tone, texts};
 use crate::map::round_trip::{RoundTrip, Write};
-use crate::run::Run;
-use crate::run::causes::Subject;
-use crate::run::causes::cause::Cause;
-use crate::run::causes::stale::StaleCause;
+use crate::state::run::Run;
+use crate::state::run::causes::Subject;
+use crate::state::run::causes::cause::Cause;
+use crate::state::run::causes::stale::StaleCause;
 use crate::units;
 
 /// A shorter wait isn't worth a sentence, even if it is most of a write's latency.

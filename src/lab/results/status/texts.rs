@@ -1,4 +1,4 @@
-//! The sentences of the headline. See [`crate::page::emphasis`] for the brackets. The short form of each has to fit in two
+//! The sentences of the headline. See [`crate::state::page::emphasis`] for the brackets. The short form of each has to fit in two
 //! lines on a phone.
 
 use netsplit_texts::texts;

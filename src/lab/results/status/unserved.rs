@@ -5,14 +5,14 @@ use netsplit_sim::ids::{Endpoint, OpId};
 
 use super::faults::{active_faults, took_over};
 use super::{Status, Tone, texts};
-use crate::run::Run;
-use crate::run::account::clients::ClientState;
-use crate::run::causes::Subject;
-use crate::run::causes::cause::{Cause, Shortfall, merged};
-use crate::run::causes::clauses::as_clause;
-use crate::run::causes::faults::Faults;
-use crate::run::causes::unserved::{Evidence, Obstacle};
-use crate::setup::headline::listed;
+use crate::design::setup::headline::listed;
+use crate::state::run::Run;
+use crate::state::run::account::clients::ClientState;
+use crate::state::run::causes::Subject;
+use crate::state::run::causes::cause::{Cause, Shortfall, merged};
+use crate::state::run::causes::clauses::as_clause;
+use crate::state::run::causes::faults::Faults;
+use crate::state::run::causes::unserved::{Evidence, Obstacle};
 use crate::units;
 
 /// The most clients whose requests are traced for one sentence.

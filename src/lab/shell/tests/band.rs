@@ -8,12 +8,12 @@ use netsplit_sim::ids::{Key, NodeId};
 
 use super::driver::Driver;
 use super::{drag, frames, lab, menu, n, play_on, press, script, settle};
-use crate::geometry::{Point, Size};
-use crate::run::selection::Target;
-use crate::run::side::Side;
-use crate::sharding::{band, gestures};
+use crate::design::sharding::{band, gestures};
 use crate::shell::Lab;
-use crate::workspace::locks::Lock;
+use crate::state::geometry::{Point, Size};
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
+use crate::state::workspace::locks::Lock;
 
 /// 60 keys in four ranges, one on each node. A node serves 250 requests per second.
 fn scenario(client: &str) -> Scenario {
@@ -223,7 +223,7 @@ fn a_nodes_menu_counts_its_keys_even_while_it_is_down() {
 #[test]
 fn after_a_hot_shard_is_split_a_new_node_takes_one_half() {
     let add_node = |lab: &mut Lab| {
-        lab.apply(|lab| crate::membership::tests::add_node(lab, Side::A));
+        lab.apply(|lab| crate::design::membership::tests::add_node(lab, Side::A));
         settle(lab);
         play_on(lab, 2_500);
     };

@@ -4,15 +4,15 @@ use netsplit_sim::frame::Status;
 use netsplit_sim::setup::Position;
 
 use super::*;
-use crate::page::effect::Theme;
-use crate::page::outbox::Tone;
-use crate::setup::settings::{self, Settings};
+use crate::design::setup::settings::{self, Settings};
+use crate::state::page::effect::Theme;
+use crate::state::page::outbox::Tone;
 
 #[test]
 #[ignore = "slow"]
 fn every_control_of_the_lab_can_be_entered_at_the_start_and_later() {
     for later in [false, true] {
-        for example in 0..crate::examples::ALL.len() {
+        for example in 0..crate::state::examples::ALL.len() {
             let mut lab = lab();
             lab.open_example(example);
             if later {
@@ -149,7 +149,7 @@ fn every_text_and_outline_has_enough_contrast() {
     let button = [0, 1]
         .map(|theme: usize| contrast(colours(sheet, "on-accent")[theme], colours(sheet, "accent")[theme]));
     assert!(button.iter().all(|measured| *measured >= 4.5), "{button:?}");
-    for hue in 0..crate::run::values::colours::HUES {
+    for hue in 0..crate::state::run::values::colours::HUES {
         colours(sheet, &format!("version-{hue}"));
     }
 }

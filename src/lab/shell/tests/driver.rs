@@ -6,15 +6,15 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::time::Time;
 
-use crate::geometry::{Point, Size};
+use crate::design::setup::controls::Entry;
+use crate::design::setup::headline::Phrase;
 use crate::map::menu::model::Command;
-use crate::run::selection::Target;
-use crate::run::side::Side;
-use crate::setup::controls::Entry;
-use crate::setup::headline::Phrase;
 use crate::shell::Lab;
-use crate::workspace::editing::Reach;
-use crate::{compare, playback, setup};
+use crate::state::geometry::{Point, Size};
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
+use crate::state::workspace::editing::Reach;
+use crate::{compare::side_by_side, design::setup, state::playback};
 
 pub(crate) trait Driver {
     /// Runs an action and delivers its events. Unlike [`Lab::dispatch`], it leaves the effects in the outbox.
@@ -120,7 +120,7 @@ pub(crate) trait Driver {
     }
 
     fn start_comparison(&mut self) {
-        self.apply(|lab| compare::start(&mut lab.workspace));
+        self.apply(|lab| side_by_side::start(&mut lab.workspace));
     }
 }
 

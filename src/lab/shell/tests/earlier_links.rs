@@ -3,9 +3,9 @@
 use netsplit_sim::ids::NodeId;
 
 use super::{page, settle};
-use crate::page::outbox::Tone;
-use crate::run::side::Side;
 use crate::shell::Lab;
+use crate::state::page::outbox::Tone;
+use crate::state::run::side::Side;
 
 /// Revision 1, in which the old primary, east, deposes west when it returns.
 const FAILOVER: &str = "3.eTFutYHIr6AlTwOs8LKlUn_-FCbzb9xxXuDeSC3EduBPTfa-fubqJeUErX05NRJo9SgaKYq8QaHI8Ageqcgfct0ZDqQz9w3hreBwAiiEaCzxXXuwlB7u";

@@ -10,18 +10,18 @@ use netsplit_sim::time::{Span, Time};
 
 use super::driver::Driver;
 use super::{lab, play_on, press_item, settle};
-use crate::geometry::Size;
+use crate::design::setup::controls::Entry;
+use crate::design::setup::headline::Phrase;
+use crate::design::setup::headline::tests::choose;
+use crate::design::sharding::{ring, virtual_nodes};
 use crate::map::picture::shown_links;
-use crate::page::emphasis::plain;
-use crate::page::outbox::Offer;
 use crate::results::status::status;
-use crate::run::selection::Target;
-use crate::run::side::Side;
-use crate::setup::controls::Entry;
-use crate::setup::headline::Phrase;
-use crate::setup::headline::tests::choose;
-use crate::sharding::{ring, virtual_nodes};
-use crate::{Lab, examples, load};
+use crate::state::geometry::Size;
+use crate::state::page::emphasis::plain;
+use crate::state::page::outbox::Offer;
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
+use crate::{Lab, design::load, state::examples};
 
 const ASHBURN: NodeId = NodeId(0);
 const TOKYO: NodeId = NodeId(2);
@@ -246,7 +246,7 @@ fn more_virtual_nodes_spread_the_keys_more_evenly() {
         settle(&mut lab);
         assert_eq!(virtual_nodes::choices(&lab.workspace, Side::A), Some((vec![1, 4, 16, 256], count)));
         assert_eq!(
-            crate::sharding::band::remark(lab.run(Side::A)).unwrap(),
+            crate::design::sharding::band::remark(lab.run(Side::A)).unwrap(),
             format!("Nodes own {keys} keys.")
         );
     }
@@ -274,7 +274,7 @@ fn a_hot_key_stays_hot_and_marked_after_hashing() {
         choose(&mut lab, Phrase::Sharding, scheme);
         ring::show(&mut lab.workspace, Side::A, false);
         assert_eq!((markers(&lab), load::keys::choices(lab.run(Side::A)).1), (1, "hot"), "{scheme}");
-        let aside = crate::sharding::band::remark(lab.run(Side::A)).unwrap();
+        let aside = crate::design::sharding::band::remark(lab.run(Side::A)).unwrap();
         assert!(aside.contains("key, k1,"), "{scheme}: {aside}");
     }
     ring::show(&mut lab.workspace, Side::A, true);

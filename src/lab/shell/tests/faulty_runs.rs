@@ -13,9 +13,9 @@ use netsplit_test_seeds::scaled;
 
 use super::{lab, n, play_to};
 use crate::Lab;
-use crate::run::Run;
-use crate::run::side::Side;
-use crate::views::replicas::log::{Logs, State};
+use crate::inspect::views::replicas::log::{Logs, State};
+use crate::state::run::Run;
+use crate::state::run::side::Side;
 
 /// When everything is repaired.
 pub(crate) const HEALED: Time = Time(6_000_000_000);
@@ -31,7 +31,7 @@ pub(crate) fn faulty(example: usize, seed: u64, faults: &[Fault]) -> Lab {
         from: Time(500_000_000),
         until: HEALED,
     };
-    let mut scenario = crate::examples::ALL[example].scenario();
+    let mut scenario = crate::state::examples::ALL[example].scenario();
     scenario.seed = seed;
     scenario.script.clear();
     let scenario = scenario.with_faults(&plan).expect("it has room");

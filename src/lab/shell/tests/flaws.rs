@@ -4,13 +4,13 @@ use netsplit_experiments::replication_modes::MODES;
 use netsplit_sim::time::Time;
 
 use super::{lab, play_on, settle};
-use crate::compare::{Titles, apply_preset};
-use crate::run::side::Side;
-use crate::setup::controls::Entry;
-use crate::setup::settings::{Settings, controls};
-use crate::setup::{flaw, headline, protocol};
+use crate::compare::side_by_side::{Titles, apply_preset};
+use crate::design::setup::controls::Entry;
+use crate::design::setup::settings::{Settings, controls};
+use crate::design::setup::{flaw, headline, protocol};
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
+use crate::state::run::side::Side;
 
 const TITLE: Option<&str> = Some("votes for any log");
 

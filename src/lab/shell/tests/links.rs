@@ -8,15 +8,15 @@ use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
 use super::{drag, page, play_to, settle};
-use crate::geometry::Point;
-use crate::run::selection::Target;
-use crate::run::side::Side;
-use crate::setup::controls::{Entry, Field};
-use crate::setup::headline::{self, Phrase};
-use crate::setup::settings::{self, Settings};
-use crate::setup::{self, topology};
+use crate::design::setup::controls::{Entry, Field};
+use crate::design::setup::headline::{self, Phrase};
+use crate::design::setup::settings::{self, Settings};
+use crate::design::setup::{self, topology};
 use crate::shell::tests::driver::Driver;
-use crate::{Lab, examples};
+use crate::state::geometry::Point;
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
+use crate::{Lab, state::examples};
 
 /// A lecturer who makes random choices.
 struct Lecturer {

@@ -5,11 +5,11 @@ use netsplit_scenario::format::text;
 use netsplit_sim::ids::OpId;
 
 use super::*;
-use crate::charts::choice::ChartKind;
-use crate::page::panels::Panel;
-use crate::run::selection::Selected;
+use crate::inspect::charts::choice::ChartKind;
+use crate::inspect::views::operations::card::explained;
 use crate::shell::tests::driver::Driver;
-use crate::views::operations::card::explained;
+use crate::state::page::panels::Panel;
+use crate::state::run::selection::Selected;
 
 const CHATTY: &str = r#"
     protocol = { name = "raft", heartbeat_ms = 1 }

@@ -9,18 +9,18 @@ use netsplit_sim::protocol::{Fault, Needs};
 use netsplit_sim::setup::Pace;
 
 use super::{c, frames, lab, menu, n, play, press, press_item, push, script};
-use crate::geometry::Point;
+use crate::design::setup::controls::{Entry, Field};
+use crate::design::setup::settings::{self, Settings};
+use crate::inspect::views::selected_write;
 use crate::map::menu::model::Command;
-use crate::page::effect::Effect;
-use crate::page::keystroke::MapKey;
-use crate::page::outbox::Tone;
-use crate::run::selection::Target;
-use crate::run::side::Side;
-use crate::setup::controls::{Entry, Field};
-use crate::setup::settings::{self, Settings};
 use crate::shell::tests::driver::Driver;
 use crate::shell::{Lab, To};
-use crate::views::selected_write;
+use crate::state::geometry::Point;
+use crate::state::page::effect::Effect;
+use crate::state::page::keystroke::MapKey;
+use crate::state::page::outbox::Tone;
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
 
 fn protocols() -> impl Iterator<Item = &'static str> {
     netsplit_protocols::ALL.iter().map(|entry| (entry.about)().id)

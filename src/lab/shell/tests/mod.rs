@@ -9,18 +9,18 @@ use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::time::Time;
 
 use super::To;
-use crate::geometry::{Point, Size};
+use crate::design::setup::controls::{Control, Entry, Field};
 use crate::map::menu::model::{Command, Menu};
 use crate::map::picture::Cut;
-use crate::page::effect::Effect;
-use crate::page::keystroke::MapKey;
-use crate::playback;
 use crate::results::checks;
-use crate::run::selection::Target;
-use crate::run::side::Side;
-use crate::setup::controls::{Control, Entry, Field};
 use crate::shell::tests::driver::Driver;
 use crate::shell::{Lab, Preferences};
+use crate::state::geometry::{Point, Size};
+use crate::state::page::effect::Effect;
+use crate::state::page::keystroke::MapKey;
+use crate::state::playback;
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
 
 mod band;
 mod controls;

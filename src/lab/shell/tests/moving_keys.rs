@@ -8,15 +8,15 @@ use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::time::Time;
 
-use crate::examples::WELCOME;
-use crate::geometry::Size;
-use crate::run::side::Side;
-use crate::setup::headline::tests::{begun, choose};
-use crate::setup::headline::{self, Phrase};
-use crate::sharding::moves;
+use crate::design::setup::headline::tests::{begun, choose};
+use crate::design::setup::headline::{self, Phrase};
+use crate::design::sharding::moves;
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{play_on, settle};
+use crate::state::examples::WELCOME;
+use crate::state::geometry::Size;
+use crate::state::run::side::Side;
 
 fn sharded(scheme: &str) -> Lab {
     let mut lab = begun(WELCOME, 2_000);
@@ -37,11 +37,11 @@ fn summary(lab: &Lab) -> Headline {
 }
 
 fn add_node(lab: &mut Lab) {
-    lab.apply(|lab| crate::membership::tests::add_node(lab, Side::A));
+    lab.apply(|lab| crate::design::membership::tests::add_node(lab, Side::A));
 }
 
 fn remove_node(lab: &mut Lab) {
-    lab.apply(|lab| crate::membership::tests::remove_node(lab, Side::A));
+    lab.apply(|lab| crate::design::membership::tests::remove_node(lab, Side::A));
 }
 
 /// The first replica of each key, straight from the shard map.
@@ -149,7 +149,7 @@ fn adding_a_node_keeps_the_past_and_is_undone_in_one_step() {
             .collect::<Vec<_>>()
     };
     let before = past(&lab);
-    lab.apply(|lab| crate::membership::tests::add_node(lab, Side::A));
+    lab.apply(|lab| crate::design::membership::tests::add_node(lab, Side::A));
     settle(&mut lab);
     assert_eq!((past(&lab).len(), lab.run(Side::A).names.sites[3].as_str()), (before.len(), "Mumbai"));
     assert!(lab.run(Side::A).session.now() >= now);
@@ -187,7 +187,7 @@ fn keys_wait_while_the_new_node_is_unreachable() {
 fn a_cluster_keeps_enough_nodes_for_its_replicas() {
     let mut lab = sharded("ring");
     choose(&mut lab, Phrase::Replication, "raft");
-    lab.apply(|lab| crate::membership::tests::remove_node(lab, Side::A));
+    lab.apply(|lab| crate::design::membership::tests::remove_node(lab, Side::A));
     assert!(lab.run(Side::A).session.scenario().script.is_empty());
     assert!(
         lab.workspace.out.notices().iter().any(|notice| notice.text.ends_with("needs at least 3 nodes."))

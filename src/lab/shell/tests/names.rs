@@ -6,10 +6,10 @@ use netsplit_sim::ids::NodeId;
 use super::driver::Driver;
 use super::{c, n, page, play_on};
 use crate::Lab;
-use crate::page::effect::Effect;
-use crate::playback::caption::caption;
-use crate::run::selection::Target;
-use crate::run::side::Side;
+use crate::state::page::effect::Effect;
+use crate::state::playback::caption::caption;
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
 
 fn has_own_name(text: &str) -> bool {
     text.split(|letter: char| !letter.is_alphanumeric()).any(|word| ["n1", "n2", "n3"].contains(&word))

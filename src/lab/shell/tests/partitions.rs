@@ -8,15 +8,15 @@ use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_test_seeds::scaled;
 
 use super::{c, lab, n, play_on, press_item, settle};
-use crate::examples::{BEGINNINGS, place_of};
-use crate::playback::bookmarks;
-use crate::results::why::lost_writes;
-use crate::run::selection::Target;
-use crate::run::side::Side;
-use crate::setup::headline;
+use crate::design::setup::headline;
+use crate::explain::why::lost_writes;
 use crate::shell::To;
 use crate::shell::tests::driver::Driver;
-use crate::{Effect, Lab, compare};
+use crate::state::examples::{BEGINNINGS, place_of};
+use crate::state::playback::bookmarks;
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
+use crate::{Effect, Lab, compare::side_by_side};
 
 fn begun(number: usize) -> Lab {
     let mut lab = lab();
@@ -169,13 +169,13 @@ fn a_comparison_names_its_sides_and_begins_with_its_main_difference() {
     play_on(&mut lab, 3_000);
     lab.start_comparison();
     assert_eq!(lab.side_titles().expect("two runs")[1], "B: asynchronous replication");
-    lab.dispatch(To::A, &|lab, _| compare::apply_preset(&mut lab.workspace, 0));
+    lab.dispatch(To::A, &|lab, _| side_by_side::apply_preset(&mut lab.workspace, 0));
     settle(&mut lab);
     assert_eq!(
         lab.side_titles().expect("two runs"),
         ["A: asynchronous replication", "B: synchronous replication"]
     );
-    let table = compare::table(&mut lab.workspace.runs, lab.percentiles.quantity());
+    let table = side_by_side::table(&mut lab.workspace.runs, lab.percentiles.quantity());
     let gist: Vec<&str> = table.gist().iter().map(|row| row.figure.metric.name.as_str()).collect();
     assert_eq!(gist, ["thrown_away_writes", "meters.availability"]);
 }

@@ -8,10 +8,10 @@ use netsplit_sim::time::Span;
 use netsplit_test_seeds::scaled;
 
 use super::*;
-use crate::page::announcer::{Announcer, Verbosity};
-use crate::playback::{self, branches};
-use crate::run::selection::Selected;
 use crate::shell::tests::driver::Driver;
+use crate::state::page::announcer::{Announcer, Verbosity};
+use crate::state::playback::{self, branches};
+use crate::state::run::selection::Selected;
 
 #[test]
 #[ignore = "slow"]
@@ -87,7 +87,7 @@ fn a_branch_keeps_its_run_its_name_and_its_undo() {
 #[test]
 fn the_number_of_branches_is_limited_and_the_limit_is_reported() {
     let mut lab = lab();
-    for _ in 0..crate::workspace::branches::MOST + 3 {
+    for _ in 0..crate::state::workspace::branches::MOST + 3 {
         lab.apply(|lab| branches::fork(&mut lab.workspace, Side::A));
         settle(&mut lab);
     }

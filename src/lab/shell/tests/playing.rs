@@ -73,7 +73,7 @@ fn the_panels_follow_the_run() {
     assert_eq!(results.len(), netsplit_checkers::LIVE.len() - 1, "nothing is written together");
     assert!(results.iter().all(|check| check.promised && check.kind != VerdictKind::Broken));
     lab.run_mut(Side::A).session.metrics();
-    assert!(!crate::charts::visibility::strips(lab.run(Side::A), &[]).places.is_empty());
+    assert!(!crate::inspect::charts::visibility::strips(lab.run(Side::A), &[]).places.is_empty());
     let rows = checks::changed(lab.run(Side::A));
     let write = rows.iter().find(|row| row.metric.name == "write.p50_ms").expect("writes");
     assert!(write.metric.value.is_some_and(|ms| ms > 5.0), "{write:?}");

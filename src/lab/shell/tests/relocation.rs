@@ -12,11 +12,11 @@ use netsplit_sim::time::{Span, Time};
 
 use super::{c, drag, frames, n, page, place, play_on, press, script, settle};
 use crate::Lab;
-use crate::geometry::{Point, Size};
-use crate::run::selection::Target;
-use crate::run::side::Side;
-use crate::share::Card;
 use crate::shell::tests::driver::Driver;
+use crate::state::geometry::{Point, Size};
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
+use crate::teach::share::Card;
 
 const LONDON: SiteId = SiteId(1);
 const TOKYO: SiteId = SiteId(2);

@@ -1,8 +1,8 @@
 //! A gesture always has a visible effect: it resumes the run, or the meters say that the run is paused.
 
 use super::*;
-use crate::page::route::{Embedded, Route};
-use crate::setup::examples;
+use crate::design::setup::examples;
+use crate::state::page::route::{Embedded, Route};
 
 type Step = (&'static str, fn(&mut Lab));
 
@@ -12,7 +12,7 @@ const GESTURES: [Step; 6] = [
     ("drag a client", |lab| drag_by(lab, c(1), 90.0)),
     ("crash", |lab| lab.act_by_menu(Action::Crash(NodeId(1)))),
     ("move to", |lab| lab.apply(|lab| lab.move_to(Side::A, Target::Endpoint(n(3)), "Delhi"))),
-    ("add a node", |lab| lab.apply(|lab| crate::membership::tests::add_node(lab, Side::A))),
+    ("add a node", |lab| lab.apply(|lab| crate::design::membership::tests::add_node(lab, Side::A))),
 ];
 
 fn drag_by(lab: &mut Lab, endpoint: Endpoint, pixels: f64) {

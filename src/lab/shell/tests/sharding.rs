@@ -9,21 +9,21 @@ use netsplit_sim::history::Many;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 
 use super::{another, c, frames, lab, n, press_item, script};
-use crate::page::outbox::Tone;
-use crate::page::panels::PanelHeight;
+use crate::design::setup::controls::{AppliesFrom, Entry};
+use crate::design::setup::settings::{self, Settings};
 use crate::queries;
-use crate::run::selection::Target;
-use crate::run::side::Side;
-use crate::setup::controls::{AppliesFrom, Entry};
-use crate::setup::settings::{self, Settings};
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
-use crate::workspace::locks::Lock;
+use crate::state::page::outbox::Tone;
+use crate::state::page::panels::PanelHeight;
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
+use crate::state::workspace::locks::Lock;
 use netsplit_shards::Shards;
 
 fn open(title: &str) -> Lab {
     let mut lab = lab();
-    let number = crate::examples::ALL.iter().position(|example| example.title == title);
+    let number = crate::state::examples::ALL.iter().position(|example| example.title == title);
     lab.open_example(number.expect("there is such an example"));
     lab
 }
@@ -59,7 +59,7 @@ fn only_a_sharded_run_has_shards_to_show() {
     let mut lab = lab();
     assert!(!lab.run(Side::A).shows_shards());
     lab.open_example(
-        crate::examples::ALL.iter().position(|example| example.title == FIGURE).expect("it is there"),
+        crate::state::examples::ALL.iter().position(|example| example.title == FIGURE).expect("it is there"),
     );
     assert_eq!(shown(&lab), "A n1, B n2, C n1+n2");
     lab.open_example(0);
@@ -295,7 +295,7 @@ fn any_run_can_be_split_by_every_scheme_and_put_together_again() {
     play(&mut lab, 200);
     for entry in netsplit_protocols::partitioning::ALL {
         let about = (entry.about)();
-        lab.apply(|lab| crate::setup::headline::try_scheme(&mut lab.workspace, about.id));
+        lab.apply(|lab| crate::design::setup::headline::try_scheme(&mut lab.workspace, about.id));
         frames(&mut lab, 400);
         assert!(lab.run(Side::A).shows_shards(), "{}", about.id);
         assert_eq!(lab.run(Side::A).scheme().map(|about| about.id), Some(about.id));

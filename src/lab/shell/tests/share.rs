@@ -8,10 +8,10 @@ use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::setup::Position;
 
 use super::*;
-use crate::page::outbox::Tone;
-use crate::run::selection::Target;
 use crate::shell::tests::driver::Driver;
-use crate::workspace::editing::Reach;
+use crate::state::page::outbox::Tone;
+use crate::state::run::selection::Target;
+use crate::state::workspace::editing::Reach;
 
 /// The first example, opened from a link with these locks.
 fn locked(locks: &[Lock]) -> Lab {
@@ -73,13 +73,28 @@ fn a_locked_menu_says_why_and_a_locked_node_stays_in_its_place() {
     lab.apply(|lab| lab.maps[Side::A].close_menu(&mut lab.workspace));
     let before = lab.run(Side::A).session.scenario().clone();
     lab.apply(|lab| {
-        lab.maps[Side::A].press_key(&mut lab.workspace, node, crate::page::keystroke::MapKey::Enter, false);
+        lab.maps[Side::A].press_key(
+            &mut lab.workspace,
+            node,
+            crate::state::page::keystroke::MapKey::Enter,
+            false,
+        );
     });
     lab.apply(|lab| {
-        lab.maps[Side::A].press_key(&mut lab.workspace, node, crate::page::keystroke::MapKey::Left, false);
+        lab.maps[Side::A].press_key(
+            &mut lab.workspace,
+            node,
+            crate::state::page::keystroke::MapKey::Left,
+            false,
+        );
     });
     lab.apply(|lab| {
-        lab.maps[Side::A].press_key(&mut lab.workspace, node, crate::page::keystroke::MapKey::Enter, false);
+        lab.maps[Side::A].press_key(
+            &mut lab.workspace,
+            node,
+            crate::state::page::keystroke::MapKey::Enter,
+            false,
+        );
     });
     assert_eq!(*lab.run(Side::A).session.scenario(), before);
 }
@@ -101,7 +116,7 @@ fn a_replay_that_differs_is_explained() {
     let differs = open(Some(1));
     for part in [
         "hash 0000000000000001",
-        &crate::workspace::links::hex(lab.run(Side::A).session.hash()),
+        &crate::state::workspace::links::hex(lab.run(Side::A).session.hash()),
         "another version",
     ] {
         assert!(differs.contains(part), "{differs}");
@@ -111,7 +126,7 @@ fn a_replay_that_differs_is_explained() {
 
 #[test]
 fn a_local_address_gets_a_warning() {
-    let warns = |address| crate::share::local_address_warning(address).is_some();
+    let warns = |address| crate::teach::share::local_address_warning(address).is_some();
     assert!(["http://127.0.0.1:8080/lab.html", "http://localhost/", "?lab/#/lab"].into_iter().all(warns));
     assert!(!["https://localhost.example/", "https://netsplit.example/#/localhost/"].into_iter().any(warns));
 }
@@ -198,7 +213,7 @@ fn a_bare_code_opens_its_run() {
 fn an_unreadable_fragment_is_reported() {
     let is_reported = |hash: &str| {
         let mut lab = Lab::new(BASE, hash, &Preferences::default());
-        lab.apply(|lab| crate::setup::examples::welcome(&mut lab.workspace, hash));
+        lab.apply(|lab| crate::design::setup::examples::welcome(&mut lab.workspace, hash));
         lab.workspace.out.notices().iter().any(|notice| notice.tone == Tone::Bad)
     };
     for hash in ["#what", "#/lba/3.abc", "#3.abc", "#/compare/3.abc", "#/open/x", "#/embed", "#/chapter/x"] {
@@ -211,7 +226,7 @@ fn an_unreadable_fragment_is_reported() {
 
 #[test]
 fn a_links_panel_is_scrolled_to_and_share_says_if_an_embed_omits_it() {
-    use crate::share::texts;
+    use crate::teach::share::texts;
 
     let mut first = lab();
     first.toggle_play();

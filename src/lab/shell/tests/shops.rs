@@ -10,10 +10,10 @@ use netsplit_scenes::theatre::recording::Reply;
 use netsplit_scenes::{Player, Press, Scene};
 use netsplit_sim::ids::Key;
 
-use crate::geometry::Size;
-use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::packed_scenes;
+use crate::state::geometry::Size;
+use crate::state::run::side::Side;
 use crate::{Lab, Preferences};
 
 /// The size of the map on a desktop and on a phone.

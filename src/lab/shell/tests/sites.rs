@@ -11,14 +11,14 @@ use netsplit_sim::time::Time;
 
 use super::{c, cut, drag, n, page, place, press_item, push, script};
 use crate::Lab;
-use crate::geometry::{Point, Rect, Size};
+use crate::design::setup::{headline, relocation, topology};
 use crate::map::picture::Cut;
-use crate::page::effect::Effect;
-use crate::page::keystroke::MapKey;
-use crate::run::selection::Target;
-use crate::run::side::Side;
-use crate::setup::{headline, relocation, topology};
 use crate::shell::tests::driver::Driver;
+use crate::state::geometry::{Point, Rect, Size};
+use crate::state::page::effect::Effect;
+use crate::state::page::keystroke::MapKey;
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
 
 const LONDON: Target = Target::Site(SiteId(1));
 
@@ -202,7 +202,7 @@ fn a_node_moves_to_another_site_and_shares_its_fate() {
         (lab.run(Side::A).site_of(one), lab.run(Side::A).link(n(1), one).is_some_and(|link| link.cut_forward))
     };
     assert_eq!(carry(n(2), &|lab| place(lab, n(3))), (Some(SiteId(1)), true));
-    let city = crate::run::projection::project(
+    let city = crate::state::run::projection::project(
         netsplit_scenario::model::cities::City::find("Delhi").expect("known").place,
     );
     // A node that moves to an empty site keeps its cut links, as a dragged site does.
@@ -297,7 +297,7 @@ fn a_link_has_its_own_speed() {
 #[test]
 fn on_a_phone_a_drag_to_india_leaves_the_other_cards_and_the_corner_alone() {
     let size = Size { width: 390.0, height: 325.0 };
-    let mut lab = crate::setup::headline::tests::begun(crate::examples::WELCOME, 8_000);
+    let mut lab = crate::design::setup::headline::tests::begun(crate::state::examples::WELCOME, 8_000);
     lab.resize(size);
     lab.maps[Side::A].fit(&lab.workspace);
     let ashburn = place(&lab, n(1));

@@ -6,10 +6,10 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Span;
 
 use super::*;
-use crate::charts::chart::Cell;
-use crate::playback;
-use crate::run::selection::Target;
+use crate::inspect::charts::chart::Cell;
 use crate::shell::tests::driver::Driver;
+use crate::state::playback;
+use crate::state::run::selection::Target;
 
 #[test]
 fn crashes_by_wear_go_into_the_script_and_out_again() {
@@ -94,9 +94,9 @@ fn percentiles_and_seconds_are_those_of_the_run() {
     frames(&mut lab, 4_000);
     let spread = |lab: &mut Lab, id| {
         lab.run_mut(Side::A).session.metrics();
-        crate::charts::percentiles::of_runs(&[("", lab.run(Side::A))], id)
+        crate::inspect::charts::percentiles::of_runs(&[("", lab.run(Side::A))], id)
     };
-    for (id, title) in crate::charts::choice::QUANTITIES {
+    for (id, title) in crate::inspect::charts::choice::QUANTITIES {
         let figure = spread(&mut lab, id);
         assert_eq!(figure.title, title);
         assert_eq!(figure.is_empty(), figure.table.rows.is_empty(), "{id}");
@@ -118,7 +118,7 @@ fn percentiles_and_seconds_are_those_of_the_run() {
     }
     frames(&mut lab, 8_000);
     lab.run_mut(Side::A).session.metrics();
-    lab.views[Side::A].charts.choose_chart(crate::charts::choice::ChartKind::Availability);
+    lab.views[Side::A].charts.choose_chart(crate::inspect::charts::choice::ChartKind::Availability);
     let figure = lab.views[Side::A].charts.draw(&mut lab.workspace.runs[Side::A], "all", &[]);
     assert!(
         figure.notes[0].contains("of the time") && figure.notes[0].contains("nines"),

@@ -4,8 +4,8 @@
 use netsplit_shards::tile::{Form, Shape};
 
 use super::routes::Router;
-use crate::geometry::{Point, Rect, Size};
 use crate::map::layout::cards::SIGN;
+use crate::state::geometry::{Point, Rect, Size};
 
 /// The gap at the edge of the map, and between the tiles of a city.
 pub(super) const EDGE: f64 = 6.0;

@@ -16,12 +16,12 @@ use netsplit_sim::ids::{Endpoint, SiteId};
 use netsplit_sim::setup::Position;
 
 use super::cards::{SIGN, SiteCard};
-use crate::geometry::{Curve, Point, Rect, Size};
 use crate::map::Map;
 use crate::map::sharding_code::SHARDING;
-use crate::run::Run;
-use crate::run::large_cluster::is_large_cluster;
-use crate::run::projection::{difference, project, unproject};
+use crate::state::geometry::{Curve, Point, Rect, Size};
+use crate::state::run::Run;
+use crate::state::run::large_cluster::is_large_cluster;
+use crate::state::run::projection::{difference, project, unproject};
 pub use arrangement::COUNT_LINE;
 use arrangement::{Arrangement, EDGE, Request, at};
 use routes::{Router, reversed};

@@ -1,7 +1,7 @@
 //! Finds a line between two tiles, cards or clients that nothing hides, and that is long enough to click.
 
 use super::arrangement::LINK;
-use crate::geometry::{Curve, Point, Rect, Size};
+use crate::state::geometry::{Curve, Point, Rect, Size};
 
 /// The number of points at which a line is checked for obstacles.
 const SAMPLES: u32 = 16;

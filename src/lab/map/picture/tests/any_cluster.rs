@@ -7,17 +7,17 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::random::{Purpose, stream};
 
-use crate::examples::WELCOME;
-use crate::geometry::{Point, Rect, Size};
+use crate::design::setup::headline::tests::{begun, choose};
+use crate::design::setup::headline::{Phrase, choices};
 use crate::map::layout::cards::SIGN;
 use crate::map::layout::detail::CLIENT_LINES;
 use crate::map::picture::MapPicture;
-use crate::run::Run;
-use crate::run::projection::project;
-use crate::setup::headline::tests::{begun, choose};
-use crate::setup::headline::{Phrase, choices};
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{play_on, settle};
+use crate::state::examples::WELCOME;
+use crate::state::geometry::{Point, Rect, Size};
+use crate::state::run::Run;
+use crate::state::run::projection::project;
 use crate::{Lab, Side};
 
 const CLUSTERS: u64 = 60;

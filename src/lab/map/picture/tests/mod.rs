@@ -11,11 +11,11 @@ use netsplit_sim::ids::{Key, OpId, Value, Version};
 use netsplit_sim::setup::Position;
 
 use super::*;
-use crate::geometry::{Margin, Rect, View};
 use crate::map::MapState;
-use crate::run::Run;
-use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
+use crate::state::geometry::{Margin, Rect, View};
+use crate::state::run::Run;
+use crate::state::run::side::Side;
 
 /// Three nodes and a client; n1 holds a value, n2 is down.
 fn run() -> Run {
@@ -197,7 +197,7 @@ fn each_fault_has_a_tag_beside_its_node_or_link_and_a_flag_on_the_meters() {
     use netsplit_sim::setup::LinkQuality;
     use netsplit_sim::time::Span;
 
-    use crate::results::why::tests::{SYNCHRONOUS, three_cities};
+    use crate::explain::why::tests::{SYNCHRONOUS, three_cities};
     use crate::shell::tests::play_on;
 
     let tokyo = NodeId(2);

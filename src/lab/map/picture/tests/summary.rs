@@ -10,13 +10,13 @@ use netsplit_sim::setup::Pace;
 
 use super::super::*;
 use crate::Lab;
-use crate::geometry::Rect;
+use crate::design::setup::headline::{Phrase, tests::choose};
 use crate::map::health::tests::{running, with, world};
-use crate::run::selection::Target;
-use crate::run::side::Side;
-use crate::setup::headline::{Phrase, tests::choose};
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{page, play_on, settle};
+use crate::state::geometry::Rect;
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
 
 /// A laptop, and a phone's two heights at their scales.
 const SIZES: [Size; 3] = [

@@ -11,13 +11,13 @@ use netsplit_sim::time::Span;
 
 use super::super::*;
 use crate::Lab;
-use crate::examples::place_of;
-use crate::geometry::Rect;
 use crate::map::flights::Flight;
-use crate::run::selection::Target;
-use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on};
+use crate::state::examples::place_of;
+use crate::state::geometry::Rect;
+use crate::state::run::selection::Target;
+use crate::state::run::side::Side;
 
 const LAPTOP: Size = Size { width: 820.0, height: 340.0 };
 const PHONE: Size = Size { width: 390.0, height: 376.0 };

@@ -9,8 +9,8 @@ use super::{Drawing, Group, Label, SLOTS, Source, State, Strip, latency_y, state
 use crate::results::meters::latency::Latency;
 use crate::results::meters::numbers::Number;
 use crate::results::meters::texts;
-use crate::run::side::Side;
-use crate::run::time_scale::round_trip_ms;
+use crate::state::run::side::Side;
+use crate::state::run::time_scale::round_trip_ms;
 use crate::units;
 
 /// A latency line is interrupted after this many slots without a success.

@@ -16,9 +16,9 @@ use super::latency::Latency;
 use super::numbers::{Count, Kind, Number};
 use super::texts;
 use super::timeline::{Flag, position};
-use crate::run::account::windows::Windows;
-use crate::run::causes::Subject;
-use crate::run::side::Side;
+use crate::state::run::account::windows::Windows;
+use crate::state::run::causes::Subject;
+use crate::state::run::side::Side;
 
 /// The number of slots along the axis.
 const SLOTS: u64 = 50;

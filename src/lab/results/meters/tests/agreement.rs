@@ -17,11 +17,11 @@ use crate::map::picture::ClientMark;
 use crate::results::meters::numbers::Tone;
 use crate::results::meters::numbers::{Count, Headline, Kind, Number};
 use crate::results::meters::{Meter, MetersView, texts};
-use crate::run::Run;
-use crate::run::causes::Subject;
-use crate::run::side::Side;
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
+use crate::state::run::Run;
+use crate::state::run::causes::Subject;
+use crate::state::run::side::Side;
 
 /// Checks the lab at its current instant. It must show a single run, with its results.
 pub(crate) fn assert_agree(lab: &mut Lab) {

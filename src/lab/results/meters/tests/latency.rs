@@ -1,7 +1,7 @@
 //! The latencies of reads and writes, in the meter and on the clients.
 
 use super::*;
-use crate::geometry::Size;
+use crate::state::geometry::Size;
 
 #[test]
 fn raising_r_to_three_makes_reads_much_slower_and_leaves_writes_alone() {

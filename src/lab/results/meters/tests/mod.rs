@@ -21,10 +21,10 @@ use netsplit_sim::trace::EventKind;
 use self::agreement::assert_agree;
 use super::numbers::Number;
 use super::*;
-use crate::examples;
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, settle};
+use crate::state::examples;
 
 const ASHBURN: SiteId = SiteId(0);
 const TOKYO: SiteId = SiteId(2);
@@ -300,7 +300,7 @@ fn a_comparison_is_about_the_same_clients_and_uses_the_availability_of_the_meter
     let [latency, _, availability] = lab.meters_view().meters;
     assert_eq!(latency.headline.warning, "A: 1 client unserved");
     assert!(latency.headline.other.expect("run A’s").is_partial && !latency.headline.number.is_partial);
-    let table = crate::compare::table(&mut lab.workspace.runs, lab.percentiles.quantity());
+    let table = crate::compare::side_by_side::table(&mut lab.workspace.runs, lab.percentiles.quantity());
     let first = table.gist()[0];
     assert_eq!((first.values[1], availability.headline.number.value()), (Some(1.0), Some(1.0)));
     assert!(first.figure.metric.title.starts_with("Availability since 8"), "{first:?}");

@@ -6,12 +6,12 @@ use netsplit_sim::history::{Call, CallKind};
 use netsplit_sim::ids::Value;
 
 use super::*;
-use crate::geometry::Size;
-use crate::setup::headline::tests::begun;
-use crate::sharding::{band, moves};
+use crate::design::setup::headline::tests::begun;
+use crate::design::sharding::{band, moves};
+use crate::state::geometry::Size;
 
 fn add_node(lab: &mut Lab) {
-    lab.apply(|lab| crate::membership::tests::add_node(lab, Side::A));
+    lab.apply(|lab| crate::design::membership::tests::add_node(lab, Side::A));
     settle(lab);
 }
 

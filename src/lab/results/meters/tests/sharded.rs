@@ -7,13 +7,13 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
 
+use crate::design::setup::headline;
+use crate::design::setup::headline::tests::begun;
 use crate::results::meters::Meter;
-use crate::run::side::Side;
-use crate::setup::headline;
-use crate::setup::headline::tests::begun;
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{play_on, settle};
+use crate::state::run::side::Side;
 
 fn throughput(lab: &mut Lab) -> Meter {
     lab.meters_view().throughput.expect("the meter is shown")

@@ -13,12 +13,12 @@ use netsplit_sim::setup::Failover;
 use netsplit_sim::time::Time;
 
 use super::{Status, Tone};
-use crate::run::Run;
-use crate::run::causes::Subject;
-use crate::run::causes::cause::Cause as Reason;
-use crate::run::causes::clauses::as_clause;
-use crate::run::causes::faults::Faults;
-use crate::setup::headline::listed;
+use crate::design::setup::headline::listed;
+use crate::state::run::Run;
+use crate::state::run::causes::Subject;
+use crate::state::run::causes::cause::Cause as Reason;
+use crate::state::run::causes::clauses::as_clause;
+use crate::state::run::causes::faults::Faults;
 use crate::units;
 
 /// More shards or clients than this are counted instead of named.

@@ -5,17 +5,17 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId, SiteId};
 use netsplit_sim::sites::SiteAction;
 
+use crate::explain::why::bars::Look;
 use crate::map::health::Trouble;
 use crate::map::health::tests::running;
-use crate::page::emphasis::plain;
 use crate::results::meters::with_meters;
 use crate::results::status::repairs::{self, Repair};
 use crate::results::status::tests::said;
-use crate::results::why::bars::Look;
-use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on};
-use crate::{Lab, examples};
+use crate::state::page::emphasis::plain;
+use crate::state::run::side::Side;
+use crate::{Lab, state::examples};
 
 fn six_shards() -> Lab {
     let mut lab = lab();
@@ -144,7 +144,7 @@ fn the_meters_have_a_row_for_each_shard_and_compare_the_latency_of_the_same_shar
     let rows = &view.by_shard.as_ref().expect("it is sharded")[0].1;
     let readings: Vec<&str> = rows.iter().take(3).map(|row| row.reading.as_str()).collect();
     assert_eq!((rows.len(), readings), (6, vec!["2 of 3 up", "1 of 3 up", "2 of 3 up"]));
-    let (picture, _) = with_meters("", crate::geometry::Size { width: 800.0, height: 500.0 }, &view);
+    let (picture, _) = with_meters("", crate::state::geometry::Size { width: 800.0, height: 500.0 }, &view);
     assert!(picture.contains("B 1 of 3 up") && picture.contains("no majority"));
     lab.meters.show_by_client(true);
     assert_eq!(lab.meters_view().by_shard, Some(Vec::new()));

@@ -1,4 +1,4 @@
-//! The headline's sentences about the health of shards. See [`crate::page::emphasis`] for the brackets.
+//! The headline's sentences about the health of shards. See [`crate::state::page::emphasis`] for the brackets.
 
 use netsplit_texts::texts;
 

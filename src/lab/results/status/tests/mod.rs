@@ -11,23 +11,23 @@ use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::sites::SiteAction;
 
-use crate::map::health::tests::running;
-use crate::page::emphasis::{Screens, pieces, plain};
-use crate::results::status;
-use crate::results::why::lost_writes;
-use crate::results::why::tests::{
+use crate::design::setup::headline;
+use crate::explain::stepper::Start;
+use crate::explain::stepper::tests::explanation;
+use crate::explain::why::lost_writes;
+use crate::explain::why::tests::{
     ASHBURN, ONE, RAFT, SYNCHRONOUS, TOKYO, all_faults, all_protocols, failed_over, heal, isolate,
     three_cities,
 };
-use crate::run::causes::Subject;
-use crate::run::causes::unserved::is_unserved;
-use crate::run::side::Side;
-use crate::setup::headline;
+use crate::map::health::tests::running;
+use crate::results::status;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, settle};
-use crate::stepper::Start;
-use crate::stepper::tests::explanation;
-use crate::{Lab, examples};
+use crate::state::page::emphasis::{Screens, pieces, plain};
+use crate::state::run::causes::Subject;
+use crate::state::run::causes::unserved::is_unserved;
+use crate::state::run::side::Side;
+use crate::{Lab, state::examples};
 
 /// The most characters that fit in two lines on a phone, beside two buttons.
 const TWO_LINES: usize = 74;

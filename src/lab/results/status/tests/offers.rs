@@ -6,13 +6,13 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Span;
 
 use crate::Lab;
+use crate::explain::why::tests::{ASYNCHRONOUS, ONE, RAFT, SYNCHRONOUS, three_cities};
 use crate::map::health::tests::running;
 use crate::results::status::repairs::{self, Repair};
-use crate::results::why::tests::{ASYNCHRONOUS, ONE, RAFT, SYNCHRONOUS, three_cities};
-use crate::run::causes::unserved::is_unserved;
-use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{play_on, settle};
+use crate::state::run::causes::unserved::is_unserved;
+use crate::state::run::side::Side;
 
 pub(crate) fn crashed(mut lab: Lab, nodes: &[u16]) -> Lab {
     for node in nodes {

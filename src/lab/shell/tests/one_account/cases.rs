@@ -6,9 +6,9 @@ use netsplit_sim::setup::LinkQuality;
 use netsplit_sim::sites::SiteAction;
 
 use super::*;
+use crate::compare::trade::tests::try_remedies;
 use crate::results::status::repairs::{self, Repair};
-use crate::trade::tests::try_remedies;
-use crate::{examples, setup};
+use crate::{design::setup, state::examples};
 
 fn three_cities(mode: &str) -> Lab {
     let mut lab = lab();

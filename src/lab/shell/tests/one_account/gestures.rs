@@ -9,11 +9,11 @@ use super::super::returning::tab::Tab;
 use super::super::*;
 use super::panels::FRAME_MS;
 use super::{offers, screen};
-use crate::setup::headline::{self, Phrase};
-use crate::setup::settings::{self, Settings};
-use crate::stepper::Start;
-use crate::stepper::tests::rules::check_steps;
-use crate::trade::tests::try_remedies;
+use crate::compare::trade::tests::try_remedies;
+use crate::design::setup::headline::{self, Phrase};
+use crate::design::setup::settings::{self, Settings};
+use crate::explain::stepper::Start;
+use crate::explain::stepper::tests::rules::check_steps;
 
 /// No run is played past this, so that opening its link stays fast.
 const END: Time = Time(30_000_000_000);

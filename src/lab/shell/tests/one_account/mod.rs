@@ -27,7 +27,7 @@ use super::returning::random_use::actions::pick;
 use super::returning::same_picture::assert_matches_its_link;
 use super::returning::tab::Tab;
 use super::*;
-use crate::trade::table::Table;
+use crate::compare::trade::table::Table;
 use panels::Panels;
 use recount::Recount;
 use rules::{Finding, RULES};

@@ -4,7 +4,7 @@ use super::super::returning::tab::Tab;
 use super::super::*;
 use super::screen::Screen;
 use super::table::{self, Recounted};
-use crate::trade::tests::try_remedies;
+use crate::compare::trade::tests::try_remedies;
 
 /// Presses the button, if there is one. Returns its label, which is empty otherwise.
 pub(super) fn accept(tab: &mut Tab) -> String {

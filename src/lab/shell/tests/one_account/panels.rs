@@ -3,8 +3,8 @@
 
 use super::super::*;
 use super::rules::Finding;
+use crate::compare::trade::table::Table;
 use crate::results::status::result::{Headline, Hold};
-use crate::trade::table::Table;
 
 pub(super) const FRAME_MS: f64 = 100.0;
 const PANELS_EVERY_MS: f64 = 200.0;
@@ -92,8 +92,8 @@ impl Panels {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::results::why::tests::{SYNCHRONOUS, TOKYO, isolate, three_cities};
-    use crate::trade::tests::try_remedies;
+    use crate::compare::trade::tests::try_remedies;
+    use crate::explain::why::tests::{SYNCHRONOUS, TOKYO, isolate, three_cities};
 
     #[test]
     fn the_panels_are_drawn_when_a_replay_ends_and_pauses() {

@@ -9,7 +9,7 @@ use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Span;
 
 use super::super::*;
-use crate::run::Run;
+use crate::state::run::Run;
 
 pub(super) const DEADLINE: Span = Span::from_s(1);
 

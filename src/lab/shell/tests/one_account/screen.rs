@@ -8,14 +8,14 @@ use netsplit_sim::ids::EventId;
 
 use super::super::returning::tab::Tab;
 use super::super::*;
+use crate::explain::story::step::Step;
+use crate::explain::why::lost_writes;
 use crate::map::picture::ClientLatency;
-use crate::page::emphasis::{Screens, pieces, plain};
 use crate::results::meters::numbers::{Headline, Kind, Number};
 use crate::results::status::repairs::{self, Repair};
 use crate::results::status::{self, Status, result};
-use crate::results::why::lost_writes;
-use crate::run::causes::cause::Cause;
-use crate::story::step::Step;
+use crate::state::page::emphasis::{Screens, pieces, plain};
+use crate::state::run::causes::cause::Cause;
 
 pub(super) struct Card {
     pub(super) client: ClientId,

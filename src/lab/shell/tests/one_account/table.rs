@@ -12,11 +12,11 @@ use netsplit_sim::trace::EventKind;
 use super::super::*;
 use super::recount::{DEADLINE, Recount, is_fault_or_repair, is_stale};
 use super::rules::Finding;
-use crate::page::emphasis::plain;
-use crate::page::suffix;
-use crate::run::{Accuracy, Run};
-use crate::trade::table::Table;
-use crate::worker::trial::Period;
+use crate::compare::trade::table::Table;
+use crate::state::page::emphasis::plain;
+use crate::state::page::suffix;
+use crate::state::run::{Accuracy, Run};
+use crate::state::worker::trial::Period;
 
 /// One design's totals.
 #[derive(Clone, Debug)]

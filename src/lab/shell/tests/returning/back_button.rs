@@ -5,13 +5,13 @@ use netsplit_sim::ids::NodeId;
 
 use super::tab::Tab;
 use super::*;
-use crate::guided::player::open_in_lab;
-use crate::page::outbox::Tone;
-use crate::playback::branches;
-use crate::setup::headline::{self, Phrase};
+use crate::design::setup::headline::{self, Phrase};
 use crate::shell::tests::driver::Driver;
-use crate::workspace::saved_runs::SceneProgress;
-use crate::{all_modes, compare};
+use crate::state::page::outbox::Tone;
+use crate::state::playback::branches;
+use crate::state::workspace::saved_runs::SceneProgress;
+use crate::teach::guided::player::open_in_lab;
+use crate::{compare::all_modes, compare::side_by_side};
 
 impl Tab {
     fn scripts(&mut self) -> [usize; 2] {
@@ -164,7 +164,7 @@ fn back_restores_a_comparison_that_was_ended() {
         let mut tab = Tab::new();
         build(&mut tab);
         tab.does(|lab| lab.start_comparison());
-        tab.does(|lab| lab.apply(|lab| compare::apply_preset(&mut lab.workspace, 0)));
+        tab.does(|lab| lab.apply(|lab| side_by_side::apply_preset(&mut lab.workspace, 0)));
         tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
         let before = tab.both();
         tab.does(|lab| lab.apply(|lab| lab.workspace.end_comparison(keep)));
@@ -202,7 +202,7 @@ fn a_comparison_is_there_after_a_reload_with_its_undo() {
     build(&mut tab);
     tab.does(|lab| lab.start_comparison());
     tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
-    tab.does(|lab| lab.apply(|lab| compare::apply_preset(&mut lab.workspace, 0)));
+    tab.does(|lab| lab.apply(|lab| side_by_side::apply_preset(&mut lab.workspace, 0)));
     tab.does(|lab| _ = lab.act(Action::Restart(NodeId(0))));
     tab.does(|lab| lab.undo());
     tab.store();
@@ -220,7 +220,10 @@ fn a_comparison_is_there_after_a_reload_with_its_undo() {
     assert!(!tab.lab.workspace.can_redo());
     tab.does(|lab| lab.undo());
     tab.does(|lab| lab.undo());
-    assert!(tab.scripts() == [3, 3] && compare::is_same_run(&tab.lab.workspace.runs), "only B was changed");
+    assert!(
+        tab.scripts() == [3, 3] && side_by_side::is_same_run(&tab.lab.workspace.runs),
+        "only B was changed"
+    );
     tab.does(|lab| lab.undo());
     assert_eq!(tab.scripts(), [2, 2]);
     assert!(!tab.lab.workspace.can_undo(), "what A was before is no part of the comparison");

@@ -9,13 +9,13 @@ use netsplit_test_seeds::scaled;
 
 use super::tab::{STORAGE, Tab, stored};
 use super::*;
-use crate::assignments::grading::{self, ANSWERS, OPTIONS};
-use crate::assignments::solving::DRAFT;
-use crate::page::job_queue::JobQueue;
-use crate::page::panels::Panel;
-use crate::unfinished::{self, Kind};
-use crate::worker::{Task, Worker};
-use crate::workspace::saved_runs::StoredRuns;
+use crate::state::page::job_queue::JobQueue;
+use crate::state::page::panels::Panel;
+use crate::state::unfinished::{self, Kind};
+use crate::state::worker::{Task, Worker};
+use crate::state::workspace::saved_runs::StoredRuns;
+use crate::teach::assignments::grading::{self, ANSWERS, OPTIONS};
+use crate::teach::assignments::solving::DRAFT;
 
 type Step = Box<dyn Fn(&mut Lab)>;
 

@@ -10,7 +10,7 @@ use netsplit_sim::time::Span;
 use super::*;
 use crate::map::health::tests::{running, world};
 use crate::map::round_trip::tests::drag_tokyo;
-use crate::page::outbox::Offer;
+use crate::state::page::outbox::Offer;
 
 const READ: Action = Action::Operate(ClientId(0), Call::Read { key: Key(0) });
 

@@ -16,10 +16,10 @@ use netsplit_sim::time::Time;
 use super::linked_view::{example, open, share, suffix};
 use super::packed_scenes;
 use crate::Lab;
-use crate::page::panels::Panel;
-use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::play_on;
+use crate::state::page::panels::Panel;
+use crate::state::run::side::Side;
 
 fn scenes() -> Vec<Scene> {
     let scenes = pack::unpack(&packed_scenes(Stage::Diagram), &[]).expect("what was packed");

@@ -4,10 +4,10 @@ use netsplit_sim::ids::{Key, NodeId};
 
 use super::driver::Driver;
 use super::{page, settle};
-use crate::page::panels::Panel;
-use crate::run::side::Side;
-use crate::sharding::ring;
-use crate::workspace::runs::Sides;
+use crate::design::sharding::ring;
+use crate::state::page::panels::Panel;
+use crate::state::run::side::Side;
+use crate::state::workspace::runs::Sides;
 use crate::{Lab, Route};
 
 pub(super) fn example(id: &str) -> Lab {

@@ -7,8 +7,8 @@ use super::*;
 use crate::map::round_trip::tests::drag_tokyo;
 use crate::results::meters::numbers::Headline;
 use crate::results::replay::Replay;
-use crate::run::selection::Pointed;
-use crate::{examples, setup, sharding};
+use crate::state::run::selection::Pointed;
+use crate::{design::setup, design::sharding, state::examples};
 
 const SIZE: Size = Size { width: 800.0, height: 525.0 };
 

@@ -4,10 +4,10 @@ use netsplit_sim::history::{Call, Operation};
 use netsplit_sim::ids::{Key, Value};
 
 use super::*;
-use crate::follow::Choice;
-use crate::present::list::{self, Slide};
-use crate::present::{STORED_SCREEN, Step};
-use crate::{examples, sharding};
+use crate::explain::follow::Choice;
+use crate::teach::present::list::{self, Slide};
+use crate::teach::present::{STORED_SCREEN, Step};
+use crate::{design::sharding, state::examples};
 
 const SIZE: Size = Size { width: 819.0, height: 400.0 };
 const QUESTION: &str = "What happens next?";

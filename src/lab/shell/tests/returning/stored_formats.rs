@@ -4,9 +4,9 @@ use netsplit_scenario::{Scenario, link};
 
 use super::tab::{STORAGE, Tab};
 use super::*;
-use crate::page::outbox::{Offer, Tone};
-use crate::present::list::{Kind, Slide};
-use crate::unfinished::Work;
+use crate::state::page::outbox::{Offer, Tone};
+use crate::state::unfinished::Work;
+use crate::teach::present::list::{Kind, Slide};
 
 const LINKS: &str = include_str!("../../../../../tests/stored/links.txt");
 const ADDRESSES: &str = include_str!("../../../../../tests/stored/addresses.txt");

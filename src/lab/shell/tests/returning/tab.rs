@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use super::*;
-use crate::unfinished::{STORED, STORED_NEW_RUN};
-use crate::workspace::saved_runs::{OPEN, StoredRuns};
+use crate::state::unfinished::{STORED, STORED_NEW_RUN};
+use crate::state::workspace::saved_runs::{OPEN, StoredRuns};
 
 thread_local! {
     /// The storage that all tabs of a test share.

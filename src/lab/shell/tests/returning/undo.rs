@@ -3,15 +3,15 @@
 use netsplit_gradebook::files::Document;
 
 use super::*;
-use crate::page::job_queue::JobQueue;
-use crate::page::outbox::Offer;
-use crate::playback::{bookmarks, branches};
-use crate::present::list::{self, Slide};
-use crate::present::timing::Change;
+use crate::design::setup::examples;
 use crate::results::reset;
-use crate::setup::examples;
-use crate::worker::Report;
-use crate::{compare, present};
+use crate::state::page::job_queue::JobQueue;
+use crate::state::page::outbox::Offer;
+use crate::state::playback::{bookmarks, branches};
+use crate::state::worker::Report;
+use crate::teach::present::list::{self, Slide};
+use crate::teach::present::timing::Change;
+use crate::{compare::side_by_side, teach::present};
 
 type Act = fn(&mut Lab);
 
@@ -102,7 +102,7 @@ const REMOVALS: [(&str, &[Act]); 16] = [
         &[
             crash,
             Lab::start_comparison,
-            |lab| compare::apply_preset(&mut lab.workspace, 0),
+            |lab| side_by_side::apply_preset(&mut lab.workspace, 0),
             |lab| lab.workspace.end_comparison(Side::B),
         ],
     ),
@@ -175,7 +175,7 @@ fn actions_of_all_kinds_are_undone_and_redone_in_order() {
         remove_slide,
         Lab::start_comparison,
         crash,
-        |lab| compare::apply_preset(&mut lab.workspace, 0),
+        |lab| side_by_side::apply_preset(&mut lab.workspace, 0),
         |lab| lab.workspace.end_comparison(Side::B),
         |lab| examples::open(&mut lab.workspace, 2),
     ];

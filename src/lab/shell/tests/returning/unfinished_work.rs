@@ -7,15 +7,15 @@ use netsplit_sim::ids::NodeId;
 
 use super::page;
 use super::tab::{STORAGE, Tab, stored};
-use crate::page::effect::Effect;
-use crate::page::outbox::Offer;
-use crate::page::panels::Panel;
-use crate::run::side::Side;
 use crate::shell::texts::{PROGRESS_NOT_SAVED, SUBMISSIONS_NOT_SAVED};
 use crate::shell::{Exit, Lab};
-use crate::unfinished::STORED;
-use crate::unfinished::texts::{NO_ROOM, NOT_STORED};
-use crate::{To, compare};
+use crate::state::page::effect::Effect;
+use crate::state::page::outbox::Offer;
+use crate::state::page::panels::Panel;
+use crate::state::run::side::Side;
+use crate::state::unfinished::STORED;
+use crate::state::unfinished::texts::{NO_ROOM, NOT_STORED};
+use crate::{To, compare::side_by_side};
 
 impl Tab {
     fn crash(&mut self, node: u16) -> Scenario {
@@ -224,7 +224,7 @@ fn a_changed_run_is_offered_once_and_not_to_the_recipient_of_a_link() {
     assert!(first.lab.workspace.out.notices().is_empty() && stored(STORED).is_none());
     let link = format!("#/lab/{}", first.link());
     first.crash(0);
-    first.does(|lab| compare::start(&mut lab.workspace));
+    first.does(|lab| side_by_side::start(&mut lab.workspace));
     let changed = first.crash(1);
     assert!(!Tab::open(&link).offers(Offer::ContinueRun));
 
@@ -280,7 +280,7 @@ fn leaving_grading_shows_the_map_and_keeps_the_submissions() {
 fn reloading_a_comparison_stays_in_the_assignment() {
     for has_stored_runs in [false, true] {
         let mut tab = Tab::open(&assignment("Compare"));
-        tab.does(|lab| compare::start(&mut lab.workspace));
+        tab.does(|lab| side_by_side::start(&mut lab.workspace));
         let (attempt, opened) = (tab.crash(0), tab.lab.assignment().cloned());
         if has_stored_runs {
             tab.store();

@@ -1,9 +1,9 @@
 //! Overlapping faults whose exact words and steps matter.
 
 use super::*;
-use crate::page::emphasis::plain;
 use crate::results::status::tests::said;
-use crate::run::causes::Subject;
+use crate::state::page::emphasis::plain;
+use crate::state::run::causes::Subject;
 
 const ISOLATE_ASHBURN: Action = Action::Site(SiteId(0), SiteAction::CutOff);
 

@@ -9,10 +9,10 @@ use netsplit_sim::trace::{DropCause, Event, EventKind};
 
 use super::super::recount::{DEADLINE, is_acknowledged_write, is_fault_or_repair};
 use super::*;
-use crate::page::emphasis::plain;
 use crate::results::status::Status;
-use crate::run::Run;
-use crate::run::causes::cause::{Cause, Mishap, Shortfall};
+use crate::state::page::emphasis::plain;
+use crate::state::run::Run;
+use crate::state::run::causes::cause::{Cause, Mishap, Shortfall};
 
 pub(super) const NAMES: &str = "a reason has causes, and names only their nodes and sites";
 pub(super) const PAUSES: &str = "a pause of some clients names them all";

@@ -14,8 +14,8 @@ use netsplit_sim::setup::LinkQuality;
 use netsplit_sim::sites::SiteAction;
 
 use super::*;
-use crate::setup::headline::{self, Phrase};
-use crate::stepper::Start;
+use crate::design::setup::headline::{self, Phrase};
+use crate::explain::stepper::Start;
 
 /// Each of these has to meet a case, besides the kinds of [`evidence`].
 const CHECKS: [&str; 4] = [replays::OF_HEADLINE, replays::OF_EXPLANATION, steps::NEXT, evidence::PAUSES];

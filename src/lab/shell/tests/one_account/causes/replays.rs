@@ -11,13 +11,13 @@ use netsplit_sim::time::Span;
 use super::super::recount::{DEADLINE, is_acknowledged_write, is_stale};
 use super::evidence::takeovers;
 use super::*;
-use crate::page::emphasis::plain;
+use crate::explain::stepper::Answer;
+use crate::explain::why::bars::Look;
 use crate::results::status::Status;
-use crate::results::why::bars::Look;
-use crate::run::Run;
-use crate::run::causes::Subject;
-use crate::run::causes::cause::{Cause, Mishap};
-use crate::stepper::Answer;
+use crate::state::page::emphasis::plain;
+use crate::state::run::Run;
+use crate::state::run::causes::Subject;
+use crate::state::run::causes::cause::{Cause, Mishap};
 
 pub(super) const OF_HEADLINE: &str = "the headline's faults alone cause its outcome, and it needs a fault";
 pub(super) const OF_EXPLANATION: &str =

@@ -7,10 +7,10 @@ use netsplit_sim::trace::{Event, EventKind};
 use super::super::recount::{DEADLINE, is_fault_or_repair};
 use super::evidence::{applied_at, events, has_word, takeovers, talks};
 use super::*;
-use crate::page::emphasis::plain;
-use crate::run::Run;
-use crate::run::causes::Subject;
-use crate::stepper::sequence::Stop;
+use crate::explain::stepper::sequence::Stop;
+use crate::state::page::emphasis::plain;
+use crate::state::run::Run;
+use crate::state::run::causes::Subject;
 use crate::units;
 
 pub(super) const NEXT: &str =

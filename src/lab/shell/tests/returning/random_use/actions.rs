@@ -6,13 +6,13 @@ use netsplit_sim::time::Span;
 
 use super::super::tab::Tab;
 use super::super::*;
-use crate::membership::{Newcomer, Place};
-use crate::page::outbox::Offer;
-use crate::playback::{bookmarks, branches};
+use crate::design::membership::{Newcomer, Place};
+use crate::design::setup::headline::{self, Phrase};
+use crate::design::setup::settings::{self, Settings};
 use crate::results::reset;
-use crate::setup::headline::{self, Phrase};
-use crate::setup::settings::{self, Settings};
-use crate::{examples, setup};
+use crate::state::page::outbox::Offer;
+use crate::state::playback::{bookmarks, branches};
+use crate::{design::setup, state::examples};
 
 /// No run is played past this, so that opening its link stays fast.
 const END: Time = Time(12_000_000_000);

@@ -1,0 +1,4 @@
+//! The “Validation” page.
+
+pub(crate) mod evidence;
+pub(crate) mod texts;

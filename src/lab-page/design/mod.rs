@@ -1,0 +1,8 @@
+//! Changing the cluster.
+
+pub(crate) mod load;
+pub(crate) mod membership;
+pub(crate) mod ring;
+pub(crate) mod script;
+pub(crate) mod setup;
+pub(crate) mod sharding;

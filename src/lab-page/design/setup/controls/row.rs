@@ -1,0 +1,125 @@
+//! One setting: label, field, slider, help.
+
+use netsplit_lab::design::setup::controls::{AppliesFrom, Control, Entry, Field};
+use netsplit_lab::state::page::downloads::Needs;
+use web_sys::HtmlInputElement;
+
+use crate::design::setup::texts;
+use crate::state::browser::platform::{element_id, value};
+use crate::state::widgets::fields::typed;
+use crate::state::widgets::prelude::*;
+use crate::state::widgets::select::options;
+
+/// `of`: a node or a link; `None` for the whole run.
+pub(crate) fn control_row(control: Control, of: Option<Target>, says_replay: bool, handle: &Handle) -> Html {
+    row_with_button(control, of, says_replay, Html::default(), handle)
+}
+
+/// The button goes beside a number's field.
+pub(super) fn row_with_button(
+    control: Control,
+    of: Option<Target>,
+    says_replay: bool,
+    button: Html,
+    handle: &Handle,
+) -> Html {
+    let Control { name, title, help, field, takes } = &control;
+    let id = match of {
+        Some(target) => format!("control-{name}-{}", element_id(target)),
+        None => format!("control-{name}"),
+    };
+    let help_id = format!("{id}-help");
+    let entered = {
+        // Both runs of a comparison need the same seed, or chance could explain every difference.
+        let handle = handle.to(if of.is_some() || name == "seed" { To::Each } else { To::Chosen });
+        // A choice can ask for the controller, and a node's menu opens before the controller's module has arrived.
+        let is_choice = matches!(field, Field::Choice { .. });
+        let handle = if is_choice && of.is_some() { handle.needing(Needs::ALL_PROTOCOLS) } else { handle };
+        let name = name.clone();
+        Callback::from(move |(entry, done): (Entry, bool)| {
+            let name = name.clone();
+            match of {
+                None => handle.act(move |lab, side| lab.enter_setting(side, &name, &entry, done)),
+                Some(target) if done => {
+                    handle.act(move |lab, side| lab.enter_in_menu(side, target, &name, &entry));
+                }
+                Some(_) => {}
+            }
+        })
+    };
+    let own = of.is_some().then(|| name.clone());
+    let data = of.is_none().then(|| name.clone());
+    let replays = says_replay && *takes == AppliesFrom::Start;
+    html! {
+        <div key={name.clone()} class={classes!("control", matches!(field, Field::Choice { .. }).then_some("choice"))} data-setting={own}>
+            <label for={id.clone()}>
+                { title.clone() }
+                if replays { <span class="replays" title={texts::REPLAYS}>{ " ↺" }</span> }
+            </label>
+            { match field {
+                Field::Choice { of, chosen } => {
+                    let choose = entered.reform(|event: Event| (Entry::Choice(value(&event)), true));
+                    html! {
+                        <select {id} data-control={data} aria-describedby={help_id.clone()} onchange={choose}>
+                            { options(of.iter().cloned(), chosen) }
+                        </select>
+                    }
+                }
+                Field::Number { value, least, most, step, reach, unit } => {
+                    // Hide floating-point rounding errors.
+                    let text = plain((value * 1e6).round() / 1e6);
+                    let confirm = confirm(text.clone(), (*least, *most), &entered);
+                    let dragged = entered.reform(|event: InputEvent| {
+                        (Entry::Number(event.target_unchecked_into::<HtmlInputElement>().value_as_number()), false)
+                    });
+                    html! {
+                        <>
+                            <span class="number">
+                                { typed(html! {
+                                    <input type="number" {id} data-control={data} aria-describedby={help_id.clone()}
+                                        min={plain(*least)} max={plain(*most)} step="any" value={text.clone()} onchange={confirm.clone()}
+                                        data-step={plain(*step)} />
+                                }) }
+                                if !unit.is_empty() { <span class="unit">{ *unit }</span> }
+                            </span>
+                            { button }
+                            if reach > least {
+                                { typed(html! {
+                                    <input type="range" min={plain(*least)} max={plain(*reach)} step={slider_step(*least, *step, *reach)}
+                                        value={text} aria-label={texts::slider(title)} tabindex="-1"
+                                        oninput={dragged} onchange={confirm} />
+                                }) }
+                            }
+                        </>
+                    }
+                }
+            } }
+            <p class="help" id={help_id}>{ help.clone() }</p>
+        </div>
+    }
+}
+
+/// Clamps an entered number to the allowed range.
+fn confirm(shown: String, (least, most): (f64, f64), entered: &Callback<(Entry, bool)>) -> Callback<Event> {
+    let entered = entered.clone();
+    Callback::from(move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        let number = field.value_as_number();
+        if number.is_nan() {
+            field.set_value(&shown);
+        } else {
+            let number = number.clamp(least, most);
+            field.set_value(&plain(number));
+            entered.emit((Entry::Number(number), true));
+        }
+    })
+}
+
+/// A slider's steps start at its minimum, so a fine step keeps round numbers reachable.
+fn slider_step(least: f64, step: f64, reach: f64) -> String {
+    if (least / step).fract().abs() > 1e-9 || reach - least < step { "any".to_owned() } else { plain(step) }
+}
+
+fn plain(value: f64) -> String {
+    format!("{value}")
+}

@@ -1,0 +1,4 @@
+//! The State and Timeline tabs.
+
+pub(crate) mod charts;
+pub(crate) mod views;

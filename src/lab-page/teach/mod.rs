@@ -1,0 +1,6 @@
+//! Sharing, scenes, slides and assignments.
+
+pub(crate) mod assignments;
+pub(crate) mod guided;
+pub(crate) mod present;
+pub(crate) mod share;

@@ -1,0 +1,274 @@
+//! Pins settings, moves their sliders, and opens the links, embeds and slides that carry them.
+
+use std::rc::Rc;
+
+use netsplit_scenario::model::Lock;
+use netsplit_scenes::player::bundle::COURSE;
+use netsplit_scenes::scene::{Stage, pack};
+use netsplit_scenes::slider::SliderPlayer;
+use netsplit_scenes::{Performer, Press};
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{ClientId, Key, NodeId};
+use netsplit_sim::time::{Span, Time};
+
+use super::*;
+use crate::Lab;
+use crate::compare::trade::tests::{first_screen, offered, row, try_remedies};
+use crate::design::load::capacity;
+use crate::design::setup::controls::Entry;
+use crate::shell::tests::driver::Driver;
+use crate::shell::tests::{BASE, packed_scenes, page, play_on, settle};
+use crate::state::page::downloads::Needs;
+use crate::state::page::panels::Panel;
+use crate::teach::share::embed::whole_page;
+
+fn pin(lab: &mut Lab, name: &str) {
+    lab.workspace.page.panel = Some(Panel::SETUP);
+    lab.pin.touch(&lab.workspace.runs[Side::A], name);
+    assert!(lab.pin.is_offered(&lab.workspace, name), "{name}");
+    lab.apply(|lab| lab.pin.pin(&mut lab.workspace));
+    assert_eq!((pinned(lab).as_deref(), lab.page().panel), (Some(name), None));
+}
+
+fn pinned(lab: &Lab) -> Option<String> {
+    lab.pin.slider(&lab.workspace).and(lab.pin.name.clone())
+}
+
+fn values(lab: &Lab) -> Vec<f64> {
+    lab.pin.stops(lab.run(Side::A)).expect("a setting is pinned").1
+}
+
+fn slide(lab: &mut Lab, value: f64) {
+    let position = values(lab).iter().position(|stop| *stop == value).expect("the slider has this value");
+    lab.apply(|lab| lab.move_pin(&position.to_string()));
+    try_remedies(lab);
+}
+
+fn headings(lab: &Lab) -> [String; 2] {
+    let table = lab.trade.table(lab.run(Side::A)).expect("the table is open");
+    table.designs.map(|heading| heading.replace('\u{a0}', " "))
+}
+
+fn hash(lab: &Lab) -> String {
+    lab.workspace.address().expect("it fits").strip_prefix(BASE).expect("it is the lab's").to_owned()
+}
+
+fn open(hash: &str) -> Lab {
+    let mut lab = page(hash);
+    try_remedies(&mut lab);
+    lab
+}
+
+/// The table compares no cache with one of 1 s, which was set in Settings and then pinned.
+fn with_cache() -> Lab {
+    let mut lab = first_screen(3_000);
+    lab.enter("cache_ms", &Entry::Number(1_000.0), true);
+    try_remedies(&mut lab);
+    pin(&mut lab, "cache_ms");
+    lab
+}
+
+#[test]
+fn the_slider_has_round_values_and_keeps_the_first_one() {
+    assert_eq!(stops::between(1.0, 5.0, 1.0, [2.0; 2]), [1.0, 2.0, 3.0, 4.0, 5.0]);
+    assert_eq!(
+        stops::between(1.0, 50.0, 1.0, [16.0, 2.0]),
+        [1, 2, 3, 4, 5, 6, 8, 10, 15, 16, 20, 30, 40, 50].map(f64::from)
+    );
+    assert_eq!(stops::between(0.0, 20.0, 0.1, [0.15; 2])[..5], [0.0, 0.15, 0.2, 0.3, 0.4]);
+    assert_eq!(stops::between(0.0, 5_000.0, 1.0, [0.0; 2]).len(), 18);
+}
+
+#[test]
+fn a_recipient_finds_the_longest_lifetime_that_keeps_nine_reads_in_ten_fresh() {
+    let link = hash(&with_cache());
+    assert!(link.ends_with("&pin=cache_ms"), "{link}");
+    let mut lab = open(&link);
+    let notes = [200.0, 1_500.0].map(|ms| {
+        slide(&mut lab, ms);
+        let clients = &lab.run(Side::A).session.scenario().clients;
+        assert!(clients.iter().all(|client| client.cache.as_ms() == ms));
+        assert_eq!(headings(&lab)[0], "No cache");
+        let table = lab.trade.table(lab.run(Side::A)).expect("it is open");
+        table.rows.into_iter().find(|row| row.id == "stale").expect("it is shown").cells[1].note.clone()
+    });
+    let percent = |note: &String| note.split(['(', '%']).nth(1).and_then(|share| share.parse::<f64>().ok());
+    assert!(percent(&notes[0]) < Some(10.0) && percent(&notes[1]) > Some(10.0), "{notes:?}");
+    lab.undo();
+    assert_eq!(lab.run(Side::A).session.scenario().clients[0].cache, Span::from_ms(200));
+}
+
+#[test]
+fn a_protocols_setting_changes_from_the_start_and_replaces_its_steps() {
+    let mut lab = first_screen(0);
+    lab.switch_mode(Side::A, "quorum");
+    for name in ["w", "r"] {
+        play_on(&mut lab, 1_000);
+        lab.enter(name, &Entry::Number(1.0), true);
+    }
+    try_remedies(&mut lab);
+    pin(&mut lab, "r");
+    assert_eq!(values(&lab), [1.0, 2.0, 3.0]);
+    lab.apply(|lab| lab.trade.close_table(&mut lab.workspace));
+    for r in [2.0, 3.0] {
+        slide(&mut lab, r);
+        assert_eq!(lab.run(Side::A).session.scenario().script.len(), 1, "only W is still a step");
+        assert!(headings(&lab)[0].contains('1'), "{:?}", headings(&lab));
+        assert_eq!(headings(&open(&hash(&lab))), headings(&lab));
+    }
+    assert!(matches!(row(&lab, "stale"), [stale, 0.0] if stale > 0.0));
+    assert!(matches!(row(&lab, "read-ms"), [one, three] if three > one));
+    // Raft has no R.
+    lab.switch_mode(Side::A, "raft");
+    try_remedies(&mut lab);
+    assert!(pinned(&lab).is_none() && !hash(&lab).contains("pin="));
+}
+
+#[test]
+fn only_settings_of_the_design_can_be_pinned() {
+    let mut lab = first_screen(0);
+    for name in ["seed", "keys", "clients", "per_second", "mix_read", "base_ms", "home", "unknown"] {
+        assert!(setting::find(lab.run(Side::A), name).is_none(), "{name}");
+    }
+    for (name, value) in [("nodes", 5.0), ("service_ms", 4.0), ("timeout_ms", 200.0), ("acks", 1.0)] {
+        pin(&mut lab, name);
+        slide(&mut lab, value);
+        let slider = lab.pin.slider(&lab.workspace).expect("it stays");
+        assert!(slider.value == units::tick(value) && lab.trade.has_table(), "{name}");
+    }
+}
+
+#[test]
+fn a_link_that_pins_an_unknown_or_locked_setting_opens_with_a_notice() {
+    let session = &first_screen(0).workspace.runs[Side::A].session;
+    for (name, lock, works) in [
+        ("cache_ms", Lock::Protocol, true),
+        ("cache_ms", Lock::Workload, false),
+        ("acks", Lock::Protocol, false),
+        ("acks", Lock::Time, false),
+        ("unknown", Lock::Move, false),
+    ] {
+        let code = session.link_with([lock].into_iter().collect()).expect("it fits");
+        let lab = open(&format!("#/lab/{code}?pin={name}"));
+        let has_notice = lab.workspace.out.notices().iter().any(|notice| notice.text == texts::CANT_PIN);
+        assert_eq!((pinned(&lab).is_some(), has_notice), (works, !works), "{name}, {lock:?}");
+    }
+}
+
+#[test]
+fn a_watched_key_hides_the_slider_and_a_comparison_removes_it() {
+    let mut lab = with_cache();
+    lab.apply(|lab| lab.workspace.watch(Key(0)));
+    assert!(pinned(&lab).is_none());
+    lab.apply(|lab| lab.workspace.choose_key(None));
+    assert!(pinned(&lab).is_some());
+    lab.start_comparison();
+    lab.tick(0.0, &mut || true);
+    lab.pin.touch(&lab.workspace.runs[Side::A], "acks");
+    assert!(!hash(&lab).contains("pin=") && !lab.pin.is_offered(&lab.workspace, "acks"));
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_pin_replaces_the_load_and_the_button_that_serves_more() {
+    let mut lab = first_screen(1_000);
+    lab.apply(|lab| capacity::set(&mut lab.workspace, Side::A));
+    settle(&mut lab);
+    lab.apply(|lab| lab.load_controls.release(&mut lab.workspace, Side::A, "7"));
+    play_on(&mut lab, 2_000);
+    assert_eq!(offered(&mut lab), "Serve more");
+    pin(&mut lab, "workers");
+    assert!(offered(&mut lab).is_empty() && !crate::design::load::can_toggle(&lab.workspace));
+    lab.apply(|lab| lab.pin.unpin(&mut lab.workspace));
+    assert_eq!(offered(&mut lab), "Serve more");
+}
+
+#[test]
+fn an_embed_has_the_slider_and_passes_its_value_on_to_the_lab() {
+    let link = hash(&with_cache()).replace("#/lab/", "#/embed/");
+    let (code, _) = link.split_once('?').expect("it has a suffix");
+    assert!(Needs::of_address(&format!("{code}?pin=cache_ms"), false).tools);
+    let mut embed = open(&link);
+    slide(&mut embed, 300.0);
+    assert_eq!(headings(&embed), ["No cache", "Cache for 300 ms"]);
+    let whole = whole_page(&embed.workspace).expect("it links to the lab");
+    let lab = open(whole.strip_prefix(BASE).expect("it is the lab's"));
+    assert_eq!((headings(&lab), pinned(&lab)), (headings(&embed), pinned(&embed)));
+}
+
+#[test]
+fn a_slide_has_the_slider_after_the_reveal_and_keeps_its_later_repair() {
+    let mut lab = first_screen(1_000);
+    lab.toggle_link(NodeId(1).into(), ClientId(1).into());
+    play_on(&mut lab, 3_000);
+    lab.run_mut(Side::A)
+        .session
+        .edit()
+        .bookmark(Time::ZERO + Span::from_s(4), "Bo is cut off.")
+        .expect("it is valid");
+    play_on(&mut lab, 8_000);
+    lab.act(Action::HealAll);
+    lab.scrub(Time::ZERO);
+    settle(&mut lab);
+    pin(&mut lab, "cache_ms");
+    let (address, steps) =
+        (format!("{BASE}{}", hash(&lab)), lab.run(Side::A).session.scenario().script.len());
+
+    let mut lab = page("");
+    lab.apply(|lab| lab.present.add_address(&mut lab.workspace.out, Ok(address)));
+    lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided));
+    while lab.present.waits() {
+        try_remedies(&mut lab);
+        assert_eq!(pinned(&lab), None);
+        lab.apply(Lab::advance_slide);
+    }
+    play_on(&mut lab, 4_000);
+    try_remedies(&mut lab);
+    for ms in [500.0, 2_000.0] {
+        slide(&mut lab, ms);
+        assert!(lab.present.is_on() && !lab.clock().playing);
+        assert_eq!(headings(&lab)[0], "No cache");
+        assert_eq!(lab.run(Side::A).session.scenario().script.len(), steps);
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn every_slider_scene_opens_a_verified_run_with_its_setting() {
+    let mut views = Vec::new();
+    let scenes = pack::unpack(&packed_scenes(Stage::Slider), &[]).expect("they were just packed");
+    for scene in scenes.into_iter().filter(|scene| scene.stage == Stage::Slider) {
+        let (slug, mut player) = (scene.slug.clone(), SliderPlayer::new(Rc::new(scene), &COURSE));
+        loop {
+            let view = player.lab_view();
+            let mut lab = page(&format!("#/lab/{}{view}", player.link().expect(&slug)));
+            settle(&mut lab);
+            lab.tick(0.0, &mut || true);
+            let notices: Vec<_> = lab.workspace.out.notices().iter().map(|one| &one.text).collect();
+            assert!(notices.is_empty(), "{slug}: {notices:?}");
+            assert_eq!(pinned(&lab).as_deref(), view.strip_prefix("?pin="), "{slug}");
+            assert!(view != "?load" || lab.workspace.shows_load(), "{slug}");
+            if pinned(&lab).is_some() && !views.contains(&(slug.clone(), view.clone())) {
+                let (_, stops, own) = lab.pin.stops(lab.run(Side::A)).expect(&slug);
+                slide(&mut lab, stops[if own == 0 { 1 } else { own - 1 }]);
+                // Clients that have finished leave no requests to compare.
+                let clients = &lab.run(Side::A).session.scenario().clients;
+                let has_finished = clients.iter().all(|client| client.operations.is_some());
+                assert!(lab.trade.has_table() || has_finished, "{slug}: {:?}", lab.workspace.out.notices());
+                assert_ne!(lab.pin.stops(lab.run(Side::A)).expect(&slug).2, own, "{slug}");
+                views.push((slug.clone(), view));
+            }
+            let buttons = player.buttons();
+            if player.dialogue().is_finished(&buttons) {
+                break;
+            }
+            let next = if player.dialogue().waits {
+                Some(Press::Answer(0))
+            } else {
+                player.dialogue().next_press(&buttons)
+            };
+            assert!(player.press(next.expect(&slug)), "{slug}");
+        }
+    }
+    assert!(views.contains(&("bus".to_owned(), "?pin=batch".to_owned())) && views.len() >= 6, "{views:?}");
+}

@@ -1,0 +1,231 @@
+//! The headline after a change of design, which has the gain and then the price, and the headline after a drag.
+
+use super::difference::{Effect, Measure, Pair};
+use super::drag::Drag;
+use super::headings::capitalized;
+use super::offer::{self, Goal};
+use super::{Trade, texts};
+use crate::map::Map;
+use crate::results::status::damage::other_losses;
+use crate::results::status::result::{Headline, has_fresh_reads, serves_everyone};
+use crate::results::status::{Status, Tone, texts as status_texts};
+use crate::state::run::Run;
+use crate::state::run::account::Consequence;
+use crate::state::run::causes::Subject;
+use crate::state::run::causes::stale::StaleCause;
+use crate::state::run::side::Side;
+use crate::state::workspace::Workspace;
+use crate::units;
+
+impl Trade {
+    /// `live` is the headline of the run by itself. A problem that it names always stays.
+    pub(crate) fn headline(&self, workspace: &Workspace, map: Map<'_>, live: Headline) -> Headline {
+        let run = &workspace.runs[Side::A];
+        let (now, is_problem) = (run.session.now(), is_problem(run, &live.status));
+        // An assignment's headline is about its goals.
+        let is_free = workspace.page.assignment().is_none();
+        match (self.designs_at(run.session.changes().revision()), &self.shown) {
+            (Some(designs), _) if now < designs.changed => live,
+            (Some(designs), Some(shown)) if designs.is_measured => {
+                let pair = Pair::of(&shown.outcomes);
+                if is_free && !pair.after.is_counting(now) {
+                    return verdict(run, pair, designs.goal, live.status);
+                }
+                let removed = pair.all(Effect::Gain).into_iter().find_map(|gain| good_news(run, pair, gain));
+                Headline { gain: removed.map_or(live.gain, str::to_owned), ..live }
+            }
+            (Some(_), _) if is_free && !is_problem && !run.account.has_had_faults() => {
+                Headline::from(Status { why: live.status.why, ..Status::new(Tone::Plain, texts::COMPARING) })
+            }
+            (None, _) if !is_problem && map.drag().is_none() && map.recent_drag().is_some() => {
+                let status = self.drag.as_ref().and_then(|drag| after_drag(map, drag, &live.status));
+                status.map_or(live, Headline::from)
+            }
+            _ => live,
+        }
+    }
+}
+
+/// A pause that has ended is red too, but it is no longer a problem.
+fn is_problem(run: &Run, status: &Status) -> bool {
+    matches!(status.tone, Tone::Lost | Tone::Failed | Tone::Stale)
+        && (run.account.worst() != Consequence::Pause || run.frame.leaderless.is_some())
+}
+
+fn tone(measure: Measure) -> Tone {
+    match measure {
+        Measure::Lost => Tone::Lost,
+        Measure::Failed | Measure::Throughput => Tone::Failed,
+        Measure::Stale => Tone::Stale,
+        Measure::WriteTime | Measure::ReadTime | Measure::VisibleTime => Tone::Latency,
+        _ => Tone::Plain,
+    }
+}
+
+fn sentence(clause: &str) -> String {
+    texts::sentence(capitalized(clause))
+}
+
+/// The gain in a few words, if the design has removed a consequence of the incident and the screen shows that too.
+fn good_news(run: &Run, pair: Pair<'_>, gain: Measure) -> Option<&'static str> {
+    let totals = pair.after.totals();
+    let (is_true, words) = match gain {
+        // A loss that needs the trial's repair was never on the screen.
+        Measure::Lost => (
+            totals.lost() == 0
+                && pair.before.worst <= Consequence::Overwrite
+                && run.account.worst() > Consequence::Overwrite,
+            texts::NOTHING_IS_LOST,
+        ),
+        Measure::Failed => (
+            pair.before.unserved_clients() > 0 && pair.after.unserved_clients() == 0 && serves_everyone(run),
+            status_texts::SERVED,
+        ),
+        Measure::Stale => (totals.stale == Some(0) && has_fresh_reads(run), texts::FRESH),
+        _ => return None,
+    };
+    (is_true && pair.has_incident()).then_some(words)
+}
+
+fn verdict(run: &Run, pair: Pair<'_>, goal: Option<Goal>, live: Status) -> Headline {
+    let (gains, prices) = (pair.all(Effect::Gain), pair.all(Effect::Price));
+    let gain = goal.and_then(|goal| goal.gain(pair)).or(gains.first().copied());
+    let words = gain
+        .map(|gain| good_news(run, pair, gain).map_or_else(|| sentence(&pair.clause(gain)), str::to_owned));
+    let price = prices.first().copied();
+    if let Some(change) =
+        throughput_change(pair).filter(|_| run.has_overloaded_node() && live.tone == Tone::Failed)
+    {
+        // The overload remains, so it only explains the number.
+        let other = prices.iter().find(|price| !matches!(price, Measure::Throughput | Measure::Nodes));
+        let named = other
+            .into_iter()
+            .chain(prices.iter().filter(|price| **price == Measure::Replicas && Some(*price) != other));
+        let more: Vec<String> = named.map(|price| sentence(&pair.clause(*price))).collect();
+        let text = match run.overload().filter(|_| pair.before.is_overloaded) {
+            Some(overload) => texts::still_overloaded(overload.reason),
+            None => live.text.clone(),
+        };
+        let status = Status { text, ..live };
+        return Headline { gain: change, status: status.after(&more.join(" ")), has_price: false };
+    }
+    if is_problem(run, &live) {
+        // The problem on the screen takes the place of a price of the same kind.
+        let other =
+            price.filter(|price| tone(*price) != live.tone).map(|price| sentence(&pair.clause(price)));
+        let (first, more) = match (words, price, other) {
+            (Some(words), None, _) => (words, texts::NO_PRICE.to_owned()),
+            (Some(words), _, other) => (words, other.unwrap_or_default()),
+            (None, None, _) => (texts::NO_DIFFERENCE.to_owned(), String::new()),
+            (None, _, None) => (texts::NO_GAIN.to_owned(), String::new()),
+            (None, _, Some(other)) => (other, texts::NO_GAIN.to_owned()),
+        };
+        return Headline { gain: first, status: live.after(&more), has_price: false };
+    }
+    let is_about_writes = price.or(gain) == Some(Measure::WriteTime) && live.tone == Tone::Latency;
+    let explanation = match () {
+        () if pair.has_incident() || is_about_writes => explanation(&live),
+        () if gain.is_some() || price.is_some_and(|price| tone(price) != Tone::Plain) => "",
+        () if price == Some(Measure::Nodes) => texts::NODES_MAY_MATTER,
+        () => texts::MAY_MATTER,
+    };
+    let mut status = match price {
+        None if gain.is_none() => Status::new(Tone::Plain, explanation),
+        None => Status::new(Tone::Plain, texts::lead(texts::NO_PRICE, explanation)),
+        Some(price) => Status::new(tone(price), price_with_cause(pair, &prices, explanation)),
+    };
+    // Fewer replicas mean less work, which is part of the gain.
+    if pair.after.replicas < pair.before.replicas && price != Some(Measure::Replicas) {
+        status = status.after(&sentence(&pair.clause(Measure::Replicas)));
+    }
+    status = status.and(&if pair.has_incident() { live.detail } else { other_losses(run) });
+    let race = run.account.damage.raced.first().filter(|_| price == Some(Measure::Lost));
+    status.why = race.copied().map(Subject::OverwrittenWrite).or(live.why);
+    let without_gain = if price.is_some() { texts::NO_GAIN } else { texts::NO_DIFFERENCE };
+    Headline { gain: words.unwrap_or(without_gain.to_owned()), status, has_price: gain.or(price).is_some() }
+}
+
+/// More nodes are compared with linear growth, unless the load is too low to show it.
+fn throughput_change(pair: Pair<'_>) -> Option<String> {
+    let Pair { before, after } = pair;
+    if !pair.is_shown(Measure::Throughput) {
+        None
+    } else if pair.shows_growth() && before.throughput > 0.0 {
+        let times = |ratio: f64| units::tick(libm::round(10.0 * ratio) / 10.0);
+        Some(texts::scales(
+            times(after.throughput / before.throughput),
+            times(after.nodes as f64 / before.nodes as f64),
+        ))
+    } else {
+        pair.effect(Measure::Throughput).map(|_| sentence(&pair.clause(Measure::Throughput)))
+    }
+}
+
+/// The run's own sentence, unless it has nothing to say yet.
+fn explanation(live: &Status) -> &str {
+    if live.text == status_texts::NO_RECENT_WRITE { "" } else { &live.text }
+}
+
+/// The worst price with the cause that its trial has found, or else followed by `explanation`.
+fn price_with_cause(pair: Pair<'_>, prices: &[Measure], explanation: &str) -> String {
+    let stale_cause = pair.after.stale_cause.and_then(|cause| match cause {
+        StaleCause::Cache => Some(texts::BECAUSE_OF_CACHE),
+        StaleCause::Lag => Some(texts::BECAUSE_OF_LAG),
+        StaleCause::Loss | StaleCause::Script => None,
+    });
+    let are_races = pair.after.totals().raced == pair.after.totals().lost();
+    let mut clause = pair.clause(prices[0]);
+    let cause = match prices {
+        _ if pair.has_incident() => None,
+        // Replication lag also leaves the time for a race.
+        [Measure::Lost, Measure::Stale, ..] if are_races && stale_cause == Some(texts::BECAUSE_OF_LAG) => {
+            clause = texts::and(clause, pair.clause(Measure::Stale));
+            stale_cause
+        }
+        [Measure::Lost, ..] if are_races => Some(texts::BECAUSE_OF_RACES),
+        [Measure::Stale, ..] => stale_cause,
+        _ => None,
+    };
+    match cause {
+        Some(cause) => texts::lead_because(capitalized(&clause), cause),
+        None => texts::lead(sentence(&clause), explanation),
+    }
+}
+
+/// Names what the drag has changed. `None` if it has changed nothing.
+fn after_drag(map: Map<'_>, drag: &Drag, live: &Status) -> Option<Status> {
+    let pair = drag.pair()?;
+    let real = |measure: Measure| {
+        pair.effect(measure).filter(|_| pair.is_shown(measure)).map(|effect| (measure, effect))
+    };
+    let stale = real(Measure::Stale).map(|_| sentence(&pair.clause(Measure::Stale)));
+    let basis = texts::with_and_without(offer::describe(drag.period));
+    let (tone, text, detail) = match [Measure::WriteTime, Measure::ReadTime].into_iter().find_map(real) {
+        Some((measure, effect)) => {
+            let requests =
+                capitalized(if measure == Measure::WriteTime { texts::WRITES } else { texts::READS });
+            let lead = if effect == Effect::Price {
+                texts::are_slower(requests)
+            } else {
+                texts::are_faster(requests)
+            };
+            let trips = map.limiting_trip(map.recent_drag()).zip(map.limiting_trip(None));
+            let is_cause = trips.is_some_and(|(old, new)| effect == Effect::Price && new.ms > old.ms);
+            let text = match measure {
+                Measure::WriteTime if is_cause && !live.waits.is_empty() => {
+                    let (first, rest) = live.text.split_at(live.text.ceil_char_boundary(1));
+                    texts::lead_because(lead, first.to_lowercase() + rest)
+                }
+                Measure::WriteTime => texts::lead(sentence(&lead), explanation(live)),
+                _ => texts::lead(sentence(&lead), ""),
+            };
+            (Tone::Latency, text, stale.map(|stale| format!("{stale} {basis}")).unwrap_or_default())
+        }
+        None if real(Measure::VisibleTime).is_some() => {
+            let rest = format!("{} {}", texts::REQUESTS_ARE_UNCHANGED, stale.unwrap_or_default());
+            (Tone::Latency, texts::lead(sentence(&pair.clause(Measure::VisibleTime)), rest.trim_end()), basis)
+        }
+        None => (Tone::Stale, texts::lead(stale?, texts::REQUESTS_ARE_UNCHANGED), basis),
+    };
+    Some(Status { text, tone, ..live.clone() }.after(&detail))
+}

@@ -1,0 +1,80 @@
+//! Plays the steps one after another. Each takes about the same real time, because a read is a thousand times shorter than a
+//! partition, and no single speed would suit both.
+
+use netsplit_sim::time::Time;
+
+use super::{Stepper, can_go_back};
+use crate::state::playback::Limits;
+use crate::state::run::side::Side;
+use crate::state::workspace::Workspace;
+
+// These are in milliseconds of real time.
+/// How long the run waits at a step, and at a tally.
+const WAIT_MS: f64 = 1_000.0;
+const TALLY_MS: f64 = 2_000.0;
+/// How long it takes to play from one step to the next.
+const TRAVEL_MS: f64 = 1_500.0;
+
+pub(super) struct Replay {
+    /// The current step and the next.
+    from: Time,
+    to: Time,
+    /// How much longer it waits at the current step.
+    wait_ms: f64,
+}
+
+impl Stepper {
+    /// Plays from the first step to the last.
+    pub fn replay(&mut self, workspace: &mut Workspace) {
+        if can_go_back(workspace) && self.current().is_some() {
+            self.go_to(workspace, 0);
+            workspace.clock.playing = true;
+            self.wait_at(workspace, 0);
+        }
+    }
+
+    /// The playhead has to be at that step. After the last one, the run pauses.
+    fn wait_at(&mut self, workspace: &mut Workspace, index: usize) {
+        self.reveal(index);
+        let Some(open) = &mut self.open else { return };
+        let Some(sequence) = &open.sequence else { return };
+        let (stop, next) = (&sequence.stops[index], sequence.neighbour(index, true));
+        (open.current, open.moment) = (index, stop.step.at);
+        open.replay = next.map(|next| Replay {
+            from: stop.step.at,
+            to: sequence.stops[next].step.at,
+            wait_ms: if stop.round.is_some() { TALLY_MS } else { WAIT_MS },
+        });
+        workspace.out.announce(stop.spoken());
+        if next.is_none() {
+            workspace.clock.pause();
+        }
+    }
+
+    /// The speed of the next frame, and where it has to stop. `None` outside a replay.
+    pub(crate) fn limits(&self) -> Option<Limits> {
+        let Replay { from, to, wait_ms } = self.open.as_ref()?.replay.as_ref()?;
+        let speed = (to.since(*from).0 as f64 * 1_000.0 / TRAVEL_MS).max(1.0);
+        Some(Limits {
+            least_speed: speed,
+            most_speed: speed,
+            until: if *wait_ms > 0.0 { *from } else { *to },
+        })
+    }
+
+    pub(super) fn follow_replay(&mut self, workspace: &mut Workspace, real_ms: f64) {
+        let now = workspace.runs[Side::A].session.seek_target();
+        let Some(open) = self.open.as_mut().filter(|_| !workspace.clock.rebuilding) else { return };
+        // The user has scrubbed away.
+        open.replay.take_if(|replay| !(replay.from..=replay.to).contains(&now));
+        let Some(replay) = open.replay.as_mut().filter(|_| workspace.clock.playing) else { return };
+        // Two steps at the same instant have no travel between them, so the first waits instead.
+        let least_ms = if replay.from == replay.to { -TRAVEL_MS } else { 0.0 };
+        replay.wait_ms -= real_ms;
+        let has_arrived = replay.wait_ms <= least_ms && now == replay.to && !workspace.runs.is_replaying();
+        let next = open.sequence.as_ref().and_then(|sequence| sequence.neighbour(open.current, true));
+        if let Some(next) = next.filter(|_| has_arrived) {
+            self.wait_at(workspace, next);
+        }
+    }
+}

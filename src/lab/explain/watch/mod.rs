@@ -1,0 +1,167 @@
+//! “Watch one key”: the user writes and reads one key, and sees its values spread through the cluster.
+//!
+//! The values themselves are in [`crate::state::run::values`], and the map draws them. This feature adds everything that concerns
+//! the user's own requests: slow motion, arrows, quorums, the caption, the strip, and the offer of a fix.
+
+pub(crate) mod arrows;
+mod caption;
+mod cards;
+mod close_call;
+mod finding;
+mod logs;
+mod marks;
+pub mod merge;
+mod offer;
+mod pace;
+mod quorums;
+mod recovery;
+mod replay;
+mod route;
+pub(crate) mod spread;
+pub mod strip;
+mod tape;
+#[cfg(test)]
+mod tests;
+mod texts;
+
+use netsplit_sim::action::Action;
+use netsplit_sim::history::Call;
+use netsplit_sim::ids::{ClientId, Key};
+
+pub(crate) use self::caption::caption;
+use self::finding::{Finding, finding, latest};
+use self::logs::Logs;
+use self::offer::Offers;
+use self::pace::Pace;
+pub use self::quorums::legend as quorum_legend;
+use self::spread::Spread;
+use self::tape::Tape;
+use crate::describe;
+use crate::map::Map;
+use crate::map::picture::MapPicture;
+use crate::map::picture::values::ArrowKind;
+use crate::state::page::effect::Effect;
+use crate::state::page::emphasis::plain;
+use crate::state::run::Run;
+use crate::state::run::side::{PerSide, Side};
+use crate::state::run::values::Values;
+use crate::state::workspace::Workspace;
+
+#[derive(Default)]
+pub struct Watch {
+    pace: Option<Pace>,
+    spread: PerSide<Spread>,
+    tape: Option<Box<Tape>>,
+    logs: Logs,
+    offers: Box<Offers>,
+    announced: Option<Finding>,
+}
+
+/// `None` unless the user is watching a key.
+fn values(run: &Run) -> Option<&Values> {
+    run.values.as_ref().filter(|_| run.is_watched)
+}
+
+/// Whether logs, hints and repairs are shown. A key that the workload uses too changes too fast for them.
+fn has_details(run: &Run, values: &Values) -> bool {
+    !values.history.is_busy
+        && !run.is_from_scene()
+        && !run.session.is_replaying()
+        && !run.session.is_sharded()
+}
+
+/// The keys that can be watched.
+pub fn keys(workspace: &Workspace) -> impl Iterator<Item = Key> {
+    let numbered = (0..workspace.runs[Side::A].session.scenario().keys).map(Key);
+    [Key::QUIET].into_iter().chain(numbered).filter(|key| workspace.has_key(*key))
+}
+
+impl Watch {
+    pub fn start(&mut self, workspace: &mut Workspace) {
+        workspace.watch(workspace.runs[Side::A].key_to_watch());
+        workspace.out.push(Effect::Show("watch"));
+    }
+
+    pub fn stop(&mut self, workspace: &mut Workspace) {
+        *self = Self::default();
+        workspace.choose_key(None);
+        workspace.resume_after_gesture();
+        workspace.out.push(Effect::Show("watch"));
+    }
+
+    /// Sends a request, and plays it in slow motion.
+    pub fn send(&mut self, workspace: &mut Workspace, client: ClientId, call: Call) {
+        if workspace.act(Side::A, Action::Operate(client, call)) {
+            let sent = values(&workspace.runs[Side::A])
+                .and_then(|values| values.history.requests.len().checked_sub(1));
+            self.pace = sent.map(|number| Pace::start(workspace, number));
+        }
+    }
+
+    /// Catches up with the run's new frame.
+    pub(crate) fn update(&mut self, side: Side, run: &Run) {
+        if let Some(values) = values(run) {
+            self.spread[side].follow(run, values, latest(run, values)[0]);
+            if side == Side::A && has_details(run, values) {
+                self.record(run, values);
+                if run.session.profile().recovery.has_log {
+                    self.logs.follow(run, values);
+                }
+            }
+        }
+    }
+
+    /// Tells screen readers about each new result. The announcement also makes the page render it without delay.
+    pub(crate) fn announce(&mut self, workspace: &mut Workspace) {
+        let run = &workspace.runs[Side::A];
+        let Some(values) =
+            values(run).filter(|_| !workspace.clock.rebuilding && workspace.shows_results(Side::A))
+        else {
+            return;
+        };
+        let found = finding(run, values);
+        if let Some(last) = finding::requests(run, values).next_back()
+            && std::mem::replace(&mut self.announced, found) != found
+        {
+            let outcome = || describe::outcome(last, run.session.cluster().history(), &run.map_names());
+            workspace.out.announce(caption(run).map_or_else(outcome, |status| plain(&status.text)));
+        }
+    }
+
+    /// Call it when a step has been added at the playhead, which changes the run from there on.
+    pub(crate) fn forget_future(&mut self, run: &Run) {
+        self.tape.take_if(|tape| tape.is_after(run.session.now()));
+    }
+
+    /// Call it when a run's past has changed.
+    pub(crate) fn invalidate(&mut self, side: Side, run: &Run) {
+        (self.spread[side], self.tape, self.logs) = Default::default();
+        self.pace.take_if(|pace| pace.revision != run.session.changes().revision());
+        self.offers.invalidate();
+    }
+
+    /// Adds the arrows and the quorums of the user's latest requests.
+    pub(crate) fn draw(&self, side: Side, map: Map<'_>, moves: bool, picture: &mut MapPicture) {
+        if let Some(values) = values(map.run) {
+            let is_alone = !map.workspace.runs.is_comparing() && map.workspace.shows_recovery(side);
+            let mut repairs = Vec::new();
+            if is_alone && has_details(map.run, values) {
+                self.fill_cards(map.run, values, picture);
+                repairs
+                    .extend(self.repairs(map.run).filter(|(_, repair)| repair.sent <= map.run.session.now()));
+            }
+            let requests: Vec<_> = latest(map.run, values).into_iter().flatten().collect();
+            let spread = std::slice::from_ref(&self.spread[side]);
+            picture.value_arrows = arrows::arrows(map, values, &requests, spread, &repairs, moves);
+            // In a scene about a seat, only the sale is shown, and only while it travels.
+            if map.run.is_guided_with_shops() {
+                picture
+                    .value_arrows
+                    .retain(|arrow| arrow.kind == ArrowKind::Replication && map.workspace.clock.playing);
+            }
+            quorums::draw(map, values, picture);
+            let others = picture.nodes.iter().filter(|mark| mark.shown.is_none());
+            picture.dimmed = others.map(|mark| mark.node.into()).collect();
+        }
+    }
+}

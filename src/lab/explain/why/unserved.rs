@@ -1,0 +1,87 @@
+//! Explains a request that failed or was late, from its trace.
+
+use netsplit_scenario::request_trace::RequestTrace;
+use netsplit_scenario::request_trace::words::Words;
+use netsplit_sim::history::{CallKind, Outcome};
+use netsplit_sim::ids::OpId;
+use netsplit_sim::time::Time;
+
+use super::bars::{Bar, Look};
+use super::explanation::Explanation;
+use super::necessity::Necessity;
+use super::texts;
+use crate::state::run::Run;
+use crate::state::run::causes::clauses::as_clause;
+use crate::state::run::causes::unserved::Evidence;
+use crate::{describe, units};
+
+/// The most sentences about the messages of a request.
+const SENTENCES: usize = 2;
+
+pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Option<Explanation> {
+    let request = run.operation(op)?;
+    let (client, kind) = (run.names.client(request.client), describe::call_kind(request.call.kind()));
+    let took = units::span(request.returned.unwrap_or(run.session.now()).since(request.invoked));
+    let (title, outcome) = match request.outcome {
+        Outcome::Pending => (texts::is_waiting(client, kind, took), String::new()),
+        Outcome::Refused(why) => (texts::was_refused(client, kind), texts::refusal(why)),
+        Outcome::Unknown(why) if !why.is_timeout() => {
+            (texts::has_no_result(client, kind), texts::refusal(why))
+        }
+        Outcome::Unknown(_) if request.call.kind() == CallKind::Read => {
+            (texts::timed_out(client, kind, took), String::new())
+        }
+        Outcome::Unknown(_) => (texts::timed_out(client, kind, took), texts::outcome_unknown(client)),
+        _ => (texts::was_slow(client, kind, took), String::new()),
+    };
+    let mut explanation = Explanation {
+        title,
+        bars: vec![Bar::of_operation(run, request, Look::Failed)],
+        terms: texts::ONLY_AVAILABILITY.to_owned(),
+        ..Explanation::default()
+    };
+    let mut sentences = run.request_trace(op).map(|trace| story(run, &trace)).unwrap_or_default();
+    match run.obstacle(op) {
+        _ if run.is_before_first_leader(request.invoked) && necessity.is_faultless() => {
+            sentences = vec![texts::NO_LEADER_YET.to_owned()];
+        }
+        // The request lost a message to a fault, but it would have failed without that.
+        Some(obstacle) if obstacle.fault.is_some() && *necessity == Necessity::Anyway => {
+            sentences.truncate(1);
+        }
+        Some(obstacle) => {
+            let since = obstacle.fault.as_ref().map_or(Time::ZERO, |fault| fault.from).max(request.invoked);
+            let until = request.returned.unwrap_or(Time::MAX);
+            let stuck = |(node, what)| Bar { to: until, ..Bar::of_node(run, node, Look::Plain, since, what) };
+            explanation
+                .bars
+                .extend(obstacle.fault.map(Bar::of_fault).into_iter().chain(obstacle.stuck.map(stuck)));
+            explanation.waits = obstacle.waits;
+            if obstacle.evidence == Evidence::Own {
+                // The reason already says where the request stopped.
+                sentences.drain(..sentences.len().saturating_sub(1));
+                sentences.insert(0, texts::not_served_because(as_clause(&run.clauses(&obstacle.causes))));
+                explanation.causes = obstacle.causes;
+            }
+        }
+        None => {}
+    }
+    if sentences.is_empty() {
+        sentences.push(texts::NO_RESULT_IN_TIME.to_owned());
+    }
+    explanation.says = sentences.join(" ") + &outcome;
+    if let Some(overload) = run.overload().filter(|overload| run.is_held_up_at(op, overload.bottleneck.node))
+    {
+        explanation.says += &texts::throughput_is_limited(overload.reason, overload.advice);
+    }
+    Some(explanation)
+}
+
+/// Where the request stopped and which message didn't arrive, or else the longest part of a request that was only late.
+fn story(run: &Run, trace: &RequestTrace) -> Vec<String> {
+    let names = run.map_names();
+    let words = Words { names: &names, about: run.session.about(), history: run.session.cluster().history() };
+    let longest = trace.parts.iter().max_by_key(|part| part.duration()).filter(|_| trace.stop.is_none());
+    let late = longest.map(|part| texts::longest_part(words.part(trace, part), units::span(part.duration())));
+    words.stop(trace).into_iter().take(SENTENCES).chain(late).collect()
+}

@@ -1,0 +1,4 @@
+//! The State and Timeline tabs.
+
+pub mod charts;
+pub mod views;

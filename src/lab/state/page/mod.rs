@@ -1,0 +1,251 @@
+//! The page around the runs: its address, its panels, the user's preferences, and the effects that it has to perform.
+
+pub mod announcer;
+pub(crate) mod texts;
+
+pub mod downloads;
+pub mod effect;
+pub mod emphasis;
+pub mod job_queue;
+pub mod keystroke;
+pub mod menu_keys;
+pub mod outbox;
+pub mod panels;
+pub mod route;
+pub(crate) mod suffix;
+pub(crate) mod work;
+
+use netsplit_gradebook::assignment::{Permission, Terms};
+use netsplit_scenario::Scenario;
+use netsplit_sim::history::Call;
+use netsplit_sim::ids::{ClientId, NodeId, SiteId};
+
+use netsplit_scenes::catalogue::embed::EMBED_QUERY;
+
+use crate::state::run::selection::Target;
+use effect::{Effect, Theme};
+use outbox::Outbox;
+use panels::{Panel, PanelHeight};
+use route::Route;
+use suffix::Suffix;
+
+/// The address of another page of the site, given relative to the site's root. The lab is one folder below that.
+pub fn site_address(path: &str) -> String {
+    if path.starts_with("http") { path.to_owned() } else { format!("../{path}") }
+}
+
+/// The lab's address without a fragment. `validation/` runs the same program, but its links should lead to `lab/`.
+pub fn lab_base(address: &str) -> String {
+    let page = address.split('#').next().unwrap_or_default();
+    let root = page.trim_end_matches("index.html").strip_suffix("validation/");
+    root.map_or_else(|| page.to_owned(), |root| format!("{root}lab/"))
+}
+
+pub struct Page {
+    /// The lab's address without its fragment.
+    pub base: String,
+    /// Whether the lab plays one part of a scene, in a frame of that scene's page.
+    pub is_part: bool,
+    pub route: Route,
+    pub theme: Theme,
+    pub shortcuts: bool,
+    pub reduced_motion: bool,
+    /// Whether the help dialog is open.
+    pub help: bool,
+    /// Whether the user has asked for the controls that the first screen leaves out, such as single steps and zoom buttons.
+    pub all_controls: bool,
+    /// The open tool panel.
+    pub panel: Option<Panel>,
+    pub panel_height: PanelHeight,
+    pub(crate) mode: Mode,
+}
+
+type CheckRules = fn(&Terms, &Scenario, Scenario) -> Result<Scenario, String>;
+
+/// The open guided scene's effect on the map.
+#[derive(Default)]
+pub(crate) struct SceneMode {
+    /// The user has a task, so every gesture is allowed.
+    pub(crate) allows_gestures: bool,
+    /// The site that the user has been asked to drag.
+    pub(crate) movable_site: Option<SiteId>,
+    /// The node that the user may crash, which takes its menu.
+    pub(crate) crashable_node: Option<NodeId>,
+    pub(crate) watches_key: bool,
+    /// The beat is about latency, so the map marks the round trip that writes wait for.
+    pub(crate) shows_limit: bool,
+    /// The clients have buttons only for the requests that the scene is waiting for.
+    pub(crate) requests: Vec<(ClientId, Call)>,
+}
+
+/// Restrictions that one feature puts on the others. They read them here, so that they don't depend on that feature.
+#[derive(Default)]
+pub(crate) struct Mode {
+    pub(crate) is_presenting: bool,
+    /// A class is still predicting the result.
+    pub(crate) hides_results: bool,
+    pub(crate) slide: SlideMode,
+    pub(crate) scene: SceneMode,
+    /// The table of two designs is open, so the headline is about that.
+    pub(crate) has_table: bool,
+    /// A pinned setting has taken the place of the load's controls.
+    pub(crate) has_pin: bool,
+    /// The open view, which the run's address carries.
+    pub(crate) view: Suffix,
+    /// The code of the open assignment.
+    pub(crate) assignment: Option<String>,
+    /// Its terms and its starting cluster, if it is a design.
+    pub(crate) rules: Option<(Terms, Scenario)>,
+    /// The check of a student's cluster against the rules. It is a pointer, so that the first download doesn't contain it.
+    pub(crate) check_rules: Option<CheckRules>,
+    /// If it is a puzzle, the link of the student's run.
+    pub(crate) puzzle_run: Option<String>,
+}
+
+/// Outside a presentation, all of these are false.
+#[derive(Default)]
+pub(crate) struct SlideMode {
+    /// The slide's link names a key to watch. Lists from before slides had a view never watch one.
+    pub(crate) watches_key: bool,
+    /// The nodes' rates and queues may be the answer to the question.
+    pub(crate) hides_load: bool,
+    pub(crate) hides_map: bool,
+}
+
+impl Page {
+    /// Whether this is the lab with its tabs, and not a presentation, an embed or a guided scene.
+    pub fn has_tools(&self) -> bool {
+        self.route.is_lab() && !self.mode.is_presenting
+    }
+
+    /// Whether the user controls playback, as in the lab and in an embed. A scene or a presentation has its own stops.
+    pub(crate) fn has_free_playback(&self) -> bool {
+        (self.route.is_lab() || self.route.is_embed()) && !self.mode.is_presenting
+    }
+
+    /// Otherwise a scene accepts only the gestures that it is waiting for.
+    pub(crate) fn allows_gestures(&self) -> bool {
+        !self.route.is_chapter() || self.mode.scene.allows_gestures
+    }
+
+    /// A scene offers no menu whose entries it would all refuse.
+    pub(crate) fn has_menu(&self, target: Target) -> bool {
+        self.allows_gestures()
+            || self.mode.scene.crashable_node.is_some_and(|node| target == Target::Endpoint(node.into()))
+    }
+
+    pub fn shows_all_controls(&self) -> bool {
+        self.all_controls || !self.has_tools()
+    }
+
+    /// The code of the open assignment. Assignments are shown only in the lab, or on the page of a puzzle or an exercise.
+    pub(crate) fn assignment(&self) -> Option<&str> {
+        self.mode.assignment.as_deref().filter(|_| self.route.is_lab() || self.route.is_task_page())
+    }
+
+    /// Whether one of the instructor's two panels is open.
+    pub fn is_teaching(&self) -> bool {
+        self.is_open(Panel::ASSIGNMENT) || self.is_open(Panel::GRADING)
+    }
+
+    /// The terms and the starting cluster that limit a student's changes. A lecturer who sets up or presents isn't limited.
+    pub(crate) fn rules(&self) -> Option<&(Terms, Scenario)> {
+        let applies = self.assignment().is_some() && !self.is_teaching() && !self.mode.is_presenting;
+        self.mode.rules.as_ref().filter(|_| applies)
+    }
+
+    /// The cluster that the students of the open assignment start with.
+    pub fn assignment_start(&self) -> Option<&Scenario> {
+        self.mode.rules.as_ref().map(|(_, start)| start)
+    }
+
+    pub fn forbids(&self, permission: Permission) -> bool {
+        self.rules().is_some_and(|(terms, _)| !terms.permits(permission))
+    }
+
+    /// See [`Terms::undo_side_effects`].
+    pub(crate) fn undo_side_effects(&self, scenario: &mut Scenario) {
+        if let Some((terms, start)) = self.rules() {
+            terms.undo_side_effects(start, scenario);
+        }
+    }
+
+    /// Whether the page is embedded in another one.
+    pub fn is_embedded(&self) -> bool {
+        self.is_part || self.route.is_embed() || self.base.ends_with(EMBED_QUERY)
+    }
+
+    /// The full address of another page of the site. `None` if no other device can open it, as in the single file.
+    pub fn public_address(&self, path: &str) -> Option<String> {
+        let (root, _) = self.base.split('?').next()?.rsplit_once("/lab/")?;
+        root.starts_with("http").then(|| format!("{root}/{path}"))
+    }
+
+    /// The full address of a route.
+    pub fn address(&self, route: &Route) -> String {
+        format!("{}{}", self.base, route.print())
+    }
+
+    pub fn toggle_all_controls(&mut self, out: &mut Outbox) {
+        self.all_controls = !self.all_controls;
+        out.push(Effect::Store("netsplit.tools", if self.all_controls { "all" } else { "few" }.to_owned()));
+    }
+
+    pub fn toggle_shortcuts(&mut self, out: &mut Outbox) {
+        self.shortcuts = !self.shortcuts;
+        out.push(Effect::Store("netsplit.shortcuts", if self.shortcuts { "on" } else { "off" }.to_owned()));
+    }
+
+    pub fn choose_theme(&mut self, theme: Theme, out: &mut Outbox) {
+        self.theme = theme;
+        out.push(Effect::Apply(theme));
+        out.push(Effect::Store("netsplit.theme", theme.name().to_owned()));
+    }
+
+    pub fn is_open(&self, panel: Panel) -> bool {
+        self.panel == Some(panel)
+    }
+
+    /// An assignment has no such table, because the table would open runs that its rules forbid.
+    pub fn shows_all_modes(&self) -> bool {
+        self.is_open(Panel::ALL_MODES) && self.route.is_lab() && self.assignment().is_none()
+    }
+
+    /// Opens a panel and scrolls to it, because it may be off screen on a phone.
+    pub fn open_panel(&mut self, panel: Panel, out: &mut Outbox) {
+        self.panel = Some(panel);
+        out.push(Effect::Show("panel"));
+    }
+
+    pub fn close_panel(&mut self, out: &mut Outbox) {
+        self.panel = None;
+        out.push(Effect::Show("stage"));
+    }
+
+    pub fn resize_panel(&mut self, height: PanelHeight, out: &mut Outbox) {
+        self.panel_height = height;
+        height.store(out);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Lab, Preferences};
+
+    #[test]
+    fn links_made_on_the_validation_page_lead_to_the_lab() {
+        for page in ["lab/#/history", "validation/", "validation/index.html#/evidence"] {
+            assert_eq!(lab_base(&format!("https://host/validation/{page}")), "https://host/validation/lab/");
+        }
+    }
+
+    #[test]
+    fn only_a_hosted_site_has_public_addresses() {
+        let ticket = |base| Lab::new(base, "", &Preferences::default()).page().public_address("ticket.html");
+        for base in ["https://host/lab/lab/", "https://host/lab/lab/index.html?from=/lab/"] {
+            assert_eq!(ticket(base).as_deref(), Some("https://host/lab/ticket.html"));
+        }
+        assert_eq!(ticket("file:///lab/netsplit.html?lab/"), None);
+    }
+}

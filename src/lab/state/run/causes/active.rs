@@ -1,0 +1,115 @@
+//! Lists the faults that are active at the playhead as causes, so that a sentence can name all that matter.
+
+use netsplit_scenario::describe::fault_spans::CutTracker;
+use netsplit_sim::frame::Status;
+use netsplit_sim::ids::{Endpoint, NodeId};
+
+use super::cause::{Cause, merged};
+use super::clauses::{BRACKETS, in_brackets};
+use super::faults::Faults;
+use super::texts;
+use crate::state::run::Run;
+
+impl Run {
+    fn status_of(&self, endpoint: Endpoint) -> Status {
+        endpoint
+            .node()
+            .and_then(|node| self.frame.nodes.get(node.index()))
+            .map_or(Status::Up, |node| node.status)
+    }
+
+    pub(crate) fn crashed_nodes(&self) -> Vec<NodeId> {
+        self.frame.nodes.iter().filter(|node| node.status == Status::Down).map(|node| node.id).collect()
+    }
+
+    /// Whether both are running, and messages pass in both directions.
+    pub(crate) fn reaches(&self, a: Endpoint, b: Endpoint) -> bool {
+        [a, b].map(|end| self.status_of(end)) == [Status::Up; 2] && (a == b || self.is_connected(a, b))
+    }
+
+    /// The part of a request's cause that is still true at the playhead.
+    pub(crate) fn still_true(&self, mut cause: Cause) -> Option<Cause> {
+        let remains = match &mut cause {
+            Cause::Down(nodes) => {
+                nodes.retain(|node| self.status_of((*node).into()) == Status::Down);
+                !nodes.is_empty()
+            }
+            Cause::Unreachable { from, to, role } => {
+                to.retain(|to| !self.is_connected(from[0], *to));
+                role.take_if(|_| self.leader().is_some_and(|leader| *to != [leader.into()]));
+                !to.is_empty()
+            }
+            Cause::ResponsesLost([from, to]) => !self.carries(*from, *to),
+            Cause::Fault(fault) => fault.to > self.session.now(),
+            _ => true,
+        };
+        remains.then_some(cause)
+    }
+}
+
+impl<'a> Faults<'a> {
+    pub(crate) fn now(run: &'a Run) -> Self {
+        Self::during(run, run.session.now(), run.session.now())
+    }
+
+    /// The crashes, pauses and cuts that stop messages on these links.
+    pub(crate) fn on_links(&self, links: impl IntoIterator<Item = [Endpoint; 2]>) -> Vec<Cause> {
+        let (mut stopped, mut cuts) = (Vec::new(), Vec::new());
+        for [a, b] in links.into_iter().filter(|[a, b]| !self.run.reaches(*a, *b)) {
+            let ends = [a, b].into_iter().filter(|end| self.run.status_of(*end) != Status::Up);
+            let count = stopped.len();
+            stopped.extend(ends.filter_map(|end| match self.run.status_of(end) {
+                Status::Down => Some(Cause::Down(vec![end.node()?])),
+                _ => self.stopped(end).map(Cause::Fault),
+            }));
+            cuts.extend((stopped.len() == count).then_some([a, b]));
+        }
+        merged(stopped.into_iter().chain((!cuts.is_empty()).then_some(Cause::Cuts(cuts))))
+    }
+
+    /// The same, for the links among some nodes.
+    pub(crate) fn among(&self, nodes: &[NodeId]) -> Vec<Cause> {
+        let pairs = nodes.iter().flat_map(|a| nodes.iter().filter(move |b| a <= *b).map(move |b| [*a, *b]));
+        self.on_links(pairs.map(|pair| pair.map(Endpoint::from)))
+    }
+
+    /// Every fault apart from the crashes.
+    pub(crate) fn without_crashes(&self) -> Vec<Cause> {
+        let links: Vec<[Endpoint; 2]> = self.run.cut_links().map(|link| [link.a, link.b]).collect();
+        let cuts = (!links.is_empty()).then_some(Cause::Cuts(links));
+        cuts.into_iter().chain(self.pauses_and_degradations().map(Cause::Fault)).collect()
+    }
+
+    /// Describes up to three of the steps that have cut these links.
+    pub(crate) fn cut_names(&self, links: &[[Endpoint; 2]]) -> Vec<String> {
+        let (played, endpoints) = (self.run.session.played_scenario(), self.run.names.endpoints());
+        let (mut tracker, mut steps) = (CutTracker::new(&played, &endpoints), vec![None; links.len()]);
+        let past = played.script.iter().take_while(|step| step.at <= self.run.session.now());
+        for (index, step) in past.enumerate() {
+            tracker.apply(&step.action);
+            for ([a, b], began) in links.iter().zip(&mut steps) {
+                *began = tracker.cuts.contains(&(*a.min(b), *a.max(b))).then(|| began.unwrap_or(index));
+            }
+        }
+        let mut names: Vec<String> = Vec::new();
+        for index in (0..links.len()).filter(|index| !steps[..*index].contains(&steps[*index])) {
+            let [a, b] = &links[index];
+            names.extend(self.cut(*a, *b).map(|fault| fault.text).filter(|text| !names.contains(text)));
+            if names.len() > 2 {
+                break;
+            }
+        }
+        names
+    }
+
+    pub(super) fn describe_cuts(&self, links: &[[Endpoint; 2]]) -> String {
+        match &self.cut_names(links)[..] {
+            [one] => one.clone(),
+            [one, other] => match [one, other].map(|name| name.strip_suffix(&texts::is_isolated(""))) {
+                [Some(one), Some(other)] => texts::are_isolated(texts::both(one, other)),
+                _ => texts::both(one.replace(BRACKETS, ""), in_brackets(other)),
+            },
+            _ => texts::SEVERAL_LINKS_ARE_CUT.to_owned(),
+        }
+    }
+}
