@@ -56,8 +56,9 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
     };
     let label = match (mark.trouble, handle) {
         (Some(trouble), Some(handle)) if !mark.is_small || picture.is_tiled => {
-            let (onclick, onkeydown) = handle
-                .press_or_key(move |lab, side| lab.stepper.open(&mut lab.workspace, side, trouble.subject()));
+            let (onclick, onkeydown) = handle.press_or_key(move |lab, side| {
+                lab.explain.stepper.open(&mut lab.workspace, side, trouble.subject())
+            });
             html! {
                 <g class="why-button" role="button" data-why={endpoint.name.clone()} {onclick} {onkeydown}
                     tabindex={if endpoint.tab_stop { "0" } else { "-1" }} aria-label={texts::why_client(&endpoint.name, &mark.label)}>

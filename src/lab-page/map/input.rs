@@ -59,7 +59,7 @@ pub(crate) fn listeners(element: &Element, handle: &Handle) -> Vec<EventListener
         }),
         listen(element, "pointerup", &map, |map, event: &PointerEvent| {
             let copies = event.alt_key() || event.shift_key();
-            map.handle.follow(move |lab, _| lab.sharding.set_copying(copies));
+            map.handle.follow(move |lab, _| lab.design.sharding.set_copying(copies));
             map.left(event, |lab, side, at| lab.maps[side].release(&mut lab.workspace, at));
         }),
         listen(element, "pointercancel", &map, |map, event| {

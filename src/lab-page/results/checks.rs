@@ -23,7 +23,7 @@ fn ResultsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &mut *handle.write();
     let side = lab.shown_side();
     let (results, losses) =
-        (lab.checks.results(&mut lab.workspace.runs[side]), lab.run_mut(side).session.loss_groups());
+        (lab.results.checks.results(&mut lab.workspace.runs[side]), lab.run_mut(side).session.loss_groups());
     let session = &lab.shown_run().session;
     html! {
         <>
@@ -89,9 +89,9 @@ fn row(check: &CheckResult, lost: Option<Html>, offers_why: bool, handle: &Handl
             <span class="name">{ result_icon(check.sign()) }{ word(name, check.title) }</span>
             <span class="state">{ state }</span>
             <span class="actions">
-                <button type="button" class="text" onclick={handle.press(move |lab, _| lab.checks.toggle(name))}
+                <button type="button" class="text" onclick={handle.press(move |lab, _| lab.results.checks.toggle(name))}
                     aria-label={texts::details_of(check.title)} aria-expanded={check.open.to_string()} aria-controls={id.clone()}>{ texts::DETAILS }</button>
-                if offers_why && is_violated { { why_button(handle.press(move |lab, side| lab.stepper.open(&mut lab.workspace, side, Subject::Violation(name)))) } }
+                if offers_why && is_violated { { why_button(handle.press(move |lab, side| lab.explain.stepper.open(&mut lab.workspace, side, Subject::Violation(name)))) } }
             </span>
             <div class="finding" {id}>
                 if !check.sentence.is_empty() { <p>{ check.sentence.trim_end_matches('.').to_owned() }{ "." }</p> }

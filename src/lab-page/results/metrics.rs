@@ -17,7 +17,7 @@ pub(crate) const PANEL: PanelView = PanelView::new::<MetricsPanel>(Panel::METRIC
 
 #[component]
 fn MetricsPanel(HandleProps { handle }: &HandleProps) -> Html {
-    let lit = handle.look(|lab, side| highlighted_operations(&lab.checks, &mut lab.workspace, side));
+    let lit = handle.look(|lab, side| highlighted_operations(&lab.results.checks, &mut lab.workspace, side));
     let series = series::view(handle, &lit);
     let lab = &*handle.read();
     let figures = changed(lab.shown_run());

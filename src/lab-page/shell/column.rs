@@ -17,7 +17,7 @@ const SHORT_CAUSE: usize = 80;
 
 /// False in a scene and on a slide whose captions tell the story, and while a class predicts the result.
 fn has_headline(lab: &Lab) -> bool {
-    let has_captions = lab.present.has_other_view() && !lab.present.shows_outcome();
+    let has_captions = lab.teach.present.has_other_view() && !lab.teach.present.shows_outcome();
     lab.page().has_tools() || lab.workspace.shows_results(lab.shown_side()) && !has_captions
 }
 
@@ -27,7 +27,7 @@ pub(super) fn is_empty(lab: &Lab) -> bool {
 
 /// A followed request takes the whole column.
 pub(super) fn has_table(lab: &Lab) -> bool {
-    lab.trade.has_table() && has_headline(lab) && !lab.follow.is_open()
+    lab.compare.trade.has_table() && has_headline(lab) && !lab.explain.follow.is_open()
 }
 
 #[component]
@@ -65,7 +65,7 @@ pub(super) fn ResultColumn(HandleProps { handle }: &HandleProps) -> Html {
         .filter(|_| lab.page().has_tools())
         .and_then(|code| (code.capacity_button)(lab, handle))
         .unwrap_or_default();
-    let has_offer = lab.trade.has_button() || lab.watch.offer().is_some() || offers_capacity;
+    let has_offer = lab.compare.trade.has_button() || lab.explain.watch.offer().is_some() || offers_capacity;
     // An offer's small line keeps its room while there is a fault.
     let actions = classes!(
         "actions",

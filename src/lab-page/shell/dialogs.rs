@@ -85,8 +85,8 @@ pub(crate) fn Help(HandleProps { handle }: &HandleProps) -> Html {
     // Escape closes the dialog without asking the lab.
     let close = handle.on(|lab, _, ()| lab.workspace.page.help = false);
     let choose_verbosity =
-        handle.enter(|lab, _, name| lab.announcer.choose_level(name, &mut lab.workspace.out));
-    let chosen = Verbosity::ALL.into_iter().find(|(level, ..)| *level == lab.announcer.level());
+        handle.enter(|lab, _, name| lab.state.announcer.choose_level(name, &mut lab.workspace.out));
+    let chosen = Verbosity::ALL.into_iter().find(|(level, ..)| *level == lab.state.announcer.level());
     html! {
         <dialog class="help-dialog" ref={dialog} aria-labelledby="help-title" onclose={close.reform(|_: Event| ())}>
             <header>

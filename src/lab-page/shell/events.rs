@@ -62,7 +62,7 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent, is_menu_open: bool) -> Option<Requ
     let target = on.as_ref().and_then(|on| platform::target_of(&on.id()));
     let of_b = on.as_ref().is_some_and(|on| on.id().starts_with(platform::OF_B));
     // Escape on the map would only clear the selection.
-    let ends_following = lab.follow.is_open() && event.key() == "Escape" && !lab.is_holding();
+    let ends_following = lab.explain.follow.is_open() && event.key() == "Escape" && !lab.is_holding();
     let skips = event.key() == "Escape" && lab.slowdown().is_some() && !lab.is_holding();
     if let Some(on) = target.filter(|_| !ends_following && !skips)
         && let Some(pushed) = key.find(|sign| map_key(sign, key.shift))
@@ -72,25 +72,27 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent, is_menu_open: bool) -> Option<Requ
             lab.maps[side].press_key(&mut lab.workspace, on, pushed, fine);
         }));
     }
-    let steps = lab.stepper.is_open() && !is_menu_open && !matches!(tag.as_str(), "input" | "select");
+    let steps = lab.explain.stepper.is_open() && !is_menu_open && !matches!(tag.as_str(), "input" | "select");
     let closed = key.find(|sign| match sign {
         "Escape" if lab.maps[Side::A].menu().is_some() => {
             request(|lab, side| lab.maps[side].close_menu(&mut lab.workspace))
         }
-        "Escape" if lab.headline.open_menu().is_some() => {
-            request(|lab, _| lab.headline.close_menu(&mut lab.workspace.out))
+        "Escape" if lab.design.headline.open_menu().is_some() => {
+            request(|lab, _| lab.design.headline.close_menu(&mut lab.workspace.out))
         }
-        "Escape" if lab.share.card().is_some() => request(|lab, _| lab.share.close()),
-        "Escape" if lab.stepper.is_open() => request(|lab, _| lab.stepper.close(&mut lab.workspace)),
+        "Escape" if lab.teach.share.card().is_some() => request(|lab, _| lab.teach.share.close()),
+        "Escape" if lab.explain.stepper.is_open() => {
+            request(|lab, _| lab.explain.stepper.close(&mut lab.workspace))
+        }
         "ArrowLeft" | "ArrowRight" if steps => {
             let is_forward = sign == "ArrowRight";
-            request(move |lab, _| _ = lab.stepper.go(&mut lab.workspace, is_forward))
+            request(move |lab, _| _ = lab.explain.stepper.go(&mut lab.workspace, is_forward))
         }
         "Escape" if lab.maps[Side::A].is_dragging_chip() => {
             request(|lab, side| lab.maps[side].cancel(&mut lab.workspace))
         }
         "Escape" if skips => request(|lab, _| lab.skip()),
-        "Escape" if ends_following => request(|lab, _| lab.follow.close(&mut lab.workspace)),
+        "Escape" if ends_following => request(|lab, _| lab.explain.follow.close(&mut lab.workspace)),
         "Escape" if lab.run(Side::A).pointed.chosen.is_some() => {
             request(|lab, side| lab.run_mut(side).pointed.select_key(None))
         }
@@ -118,7 +120,7 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent, is_menu_open: bool) -> Option<Requ
         "p" => request(|lab, _| bookmarks::jump(&mut lab.workspace, false)),
         "i" => request(|lab, _| lab.workspace.page.panel = Some(Panel::NODE_STATE)),
         "c" => request(|lab, _| lab.workspace.page.panel = Some(Panel::RESULTS)),
-        "s" => request(|lab, _| lab.share.open(&mut lab.workspace)),
+        "s" => request(|lab, _| lab.teach.share.open(&mut lab.workspace)),
         "+" | "=" => request(|lab, side| lab.maps[side].zoom_centre(ZOOM)),
         "-" => request(|lab, side| lab.maps[side].zoom_centre(1.0 / ZOOM)),
         "0" => request(|lab, side| lab.maps[side].fit(&lab.workspace)),

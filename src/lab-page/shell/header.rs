@@ -16,7 +16,7 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
     let (route, theme) = (&lab.page().route, lab.page().theme.next());
     let theme_words = texts::colours(lab.page().theme.name(), theme.name());
-    let presents = lab.present.is_on() || lab.present.is_preparing();
+    let presents = lab.teach.present.is_on() || lab.teach.present.is_preparing();
     let reset =
         reset::can_reset(&lab.workspace).then(|| handle.press(|lab, _| reset::reset(&mut lab.workspace)));
     html! {
@@ -32,7 +32,7 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
                 if lab.page().has_tools() && lab.assignment().is_none() {
                     <label class="examples">{ texts::EXAMPLES }{ icon(Icon::EXPAND) }{ example_menu(lab, handle) }</label>
                 }
-                <button type="button" class="share-button" data-control="share" hidden={route.is_task_page()} title={texts::SHARE} aria-label={texts::SHARE} onclick={handle.press(|lab, _| lab.share.open(&mut lab.workspace))}>
+                <button type="button" class="share-button" data-control="share" hidden={route.is_task_page()} title={texts::SHARE} aria-label={texts::SHARE} onclick={handle.press(|lab, _| lab.teach.share.open(&mut lab.workspace))}>
                     { icon(Icon::SHARE) }<span>{ texts::SHARE }</span>
                 </button>
                 // The browser closes it on Escape or a click elsewhere. Its list of changed runs is part of the tools.
@@ -41,7 +41,7 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
                     { for reset.map(|onclick| phone_item("more-reset", texts::RESET, onclick)) }
                     if lab.page().has_tools() { { crate::design::load::menu_items(lab, handle) } }
                     <button type="button" class="share-button" data-control="present" popovertarget="more" popovertargetaction="hide"
-                        aria-expanded={presents.to_string()} onclick={handle.press(|lab, _| lab.present.toggle_preparing())}>
+                        aria-expanded={presents.to_string()} onclick={handle.press(|lab, _| lab.teach.present.toggle_preparing())}>
                         { texts::PRESENT }{ icon(Icon::PRESENT) }
                     </button>
                     <button type="button" class="share-button" data-control="theme" title={theme_words}

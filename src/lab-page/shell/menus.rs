@@ -21,11 +21,11 @@ const COLLAPSED_GROUP: &str = "details:not([open])";
 
 /// Whether a menu or a dialog is open, so that single keys aren't shortcuts.
 pub(crate) fn is_any_open(lab: &Lab) -> bool {
-    let present = &lab.present;
+    let present = &lab.teach.present;
     // While a slide's run is being changed, the user works on the map.
     let edits_slides = present.is_preparing() && !present.is_on() && present.draft().is_none();
     lab.page().help
-        || lab.share.card().is_some()
+        || lab.teach.share.card().is_some()
         || present.shared().is_some()
         || edits_slides
         || find(menu_selector(lab)).or_else(|| find(".why[role=dialog]")).is_some()
@@ -34,7 +34,7 @@ pub(crate) fn is_any_open(lab: &Lab) -> bool {
 /// A menu stays in the document for a frame after the lab has closed it, but it must not receive the next key.
 fn menu_selector(lab: &Lab) -> &'static str {
     let is_on_map = lab.workspace.runs.sides().iter().any(|side| lab.maps[*side].menu().is_some());
-    if is_on_map || lab.headline.open_menu().is_some() { ALL_MENUS } else { OTHER_MENUS }
+    if is_on_map || lab.design.headline.open_menu().is_some() { ALL_MENUS } else { OTHER_MENUS }
 }
 
 fn find(selector: &str) -> Option<Element> {

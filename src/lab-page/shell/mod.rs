@@ -168,24 +168,24 @@ impl Component for Shell {
         let lab = handle.read();
         let has_tools = lab.page().has_tools();
         let has_panel = has_tools && tabs::open(&lab).is_some();
-        let (route, shares) = (lab.page().route.clone(), lab.share.card().is_some());
+        let (route, shares) = (lab.page().route.clone(), lab.teach.share.card().is_some());
         let embedded = embed_foot(&lab);
         let embeds_diagram = matches!(route, Route::Embed(_, Embedded::Diagram));
         let has_crash = lab.shown_run().frame.nodes.iter().any(|node| node.status == Status::Down);
         let class = classes!(
             "lab",
             route.is_chapter().then_some("guided"),
-            lab.guided.is_crowded(&lab.workspace).then_some("crowd"),
+            lab.teach.guided.is_crowded(&lab.workspace).then_some("crowd"),
             route.is_embed().then_some("in-embed"),
             matches!(route, Route::Embed(_, Embedded::Meters)).then_some("with-strips"),
             embeds_diagram.then_some("with-diagram"),
             titles.is_some().then_some("comparing"),
-            lab.present.has_other_view().then_some("other-view"),
-            lab.present.hides_run().then_some("hides-run"),
-            lab.present.hides().then_some("hides"),
+            lab.teach.present.has_other_view().then_some("other-view"),
+            lab.teach.present.hides_run().then_some("hides-run"),
+            lab.teach.present.hides().then_some("hides"),
             // Classes, because selectors with `:has()` make the browser restyle much of the page at every frame.
-            lab.stepper.is_open().then_some("stepping"),
-            lab.follow.is_open().then_some("following"),
+            lab.explain.stepper.is_open().then_some("stepping"),
+            lab.explain.follow.is_open().then_some("following"),
             lab.workspace.is_watching().then_some("watching"),
             // A scene that leads here names the button to press.
             (has_tools && lab.shown_run().is_from_scene() && !column::has_table(&lab))
@@ -203,7 +203,7 @@ impl Component for Shell {
             (has_panel && lab.shows_scene_diagram()).then_some("scene-diagram")
         );
         let heading =
-            lab.guided.shown(&lab.workspace).map_or(texts::LAB, |(scene, _)| &scene.title).to_owned();
+            lab.teach.guided.shown(&lab.workspace).map_or(texts::LAB, |(scene, _)| &scene.title).to_owned();
         let time_bar = || html! { <TimeBar handle={handle.clone()} moving={self.moving.clone()} /> };
         let script_errors = || SCRIPTING.get().map(|code| (code.error_cards)(&page)).unwrap_or_default();
         let tools_for_help = if lab.page().help { lazy::wanted() } else { lazy::here() };
@@ -212,7 +212,7 @@ impl Component for Shell {
             <>
                 if !lab.page().is_embedded() { <Header handle={page.clone()} /> }
                 { lazy::here().map(|tools| (tools.unfinished_offer)(&page)).unwrap_or_default() }
-                if lab.present.is_on() || lab.present.is_preparing() { { lazy::show(|tools| tools.present, &page) } }
+                if lab.teach.present.is_on() || lab.teach.present.is_preparing() { { lazy::show(|tools| tools.present, &page) } }
                 if route.is_page() { { notices() } }
                 if shares { { lazy::show(|tools| tools.share, &page) } }
                 if route.is_evidence() { { lazy::show(|tools| tools.evidence, handle) } }
@@ -221,7 +221,7 @@ impl Component for Shell {
                 // It stays in the document while another page is shown, because its elements are observed.
                 <main {class} hidden={route.is_page()}>
                     // A presentation and the other pages have a heading of their own.
-                    if !lab.present.is_on() && !route.is_page() { <h1 class="unseen">{ heading }</h1> }
+                    if !lab.teach.present.is_on() && !route.is_page() { <h1 class="unseen">{ heading }</h1> }
                     <div class="middle">
                         if route.is_embed() { { embed_caption(&lab) } }
                         if has_tools && titles.is_none() { <Headline handle={handle.clone()} /> }
@@ -235,7 +235,7 @@ impl Component for Shell {
                         </div>
                         if !embeds_diagram { <ClientRows handle={handle.clone()} /><ControlRow handle={page.clone()} /> }
                         if embeds_diagram { { lazy::show(|tools| tools.diagram, &page) } }
-                        if lab.present.is_on() { { lazy::show(|tools| tools.presentation, &page) } }
+                        if lab.teach.present.is_on() { { lazy::show(|tools| tools.presentation, &page) } }
                         <div class="caption-row" hidden={route.is_chapter() && lab.workspace.out.notices().is_empty()}>
                             if let Some(note) = long_note(&lab.workspace) { <p class="run-note">{ note }</p> }
                             <Caption handle={handle.clone()} />
@@ -247,11 +247,11 @@ impl Component for Shell {
                         <p class="on-paper">{ texts::OPEN_THIS_RUN }<a ref={self.address.clone()}></a></p>
                         { for embedded }
                     </div>
-                    <div class="results" hidden={column::is_empty(&lab) && !lab.stepper.is_open()}>
+                    <div class="results" hidden={column::is_empty(&lab) && !lab.explain.stepper.is_open()}>
                         if has_tools { { time_bar() } }
                         if has_tools { { script_errors() } }
                         if has_tools && lab.assignment().is_some() { { lazy::show(|tools| tools.assignment, handle) } }
-                        if lab.follow.is_open() {
+                        if lab.explain.follow.is_open() {
                             { follow::caption_frame(&page) }
                             { follow::waterfall_frame(&page) }
                         } else if !column::is_empty(&lab) { <column::ResultColumn handle={page.clone()} /> }
@@ -261,7 +261,7 @@ impl Component for Shell {
                     </div>
                     if route.is_chapter() { { lazy::show(|tools| tools.strip, &page) } }
                     if has_tools { <Tabs handle={handle.clone()} /> }
-                    if lab.present.is_on() && !route.is_chapter() { { lazy::show(|tools| tools.side_column, handle) } }
+                    if lab.teach.present.is_on() && !route.is_chapter() { { lazy::show(|tools| tools.side_column, handle) } }
                 </main>
                 // Always exactly one child: with an extra one, Yew would rebuild the map without its listeners.
                 if let Some(tools) = tools_for_help { { (tools.help)(&page) } } else if lab.page().help { { lazy::placeholder() } }
@@ -411,10 +411,12 @@ impl Shell {
     fn store(&self, key: &'static str, value: &str) {
         let is_stored = platform::store(key, value);
         if key == netsplit_lab::teach::present::STORED
-            && !(is_stored && self.handle.read().present.is_saved())
+            && !(is_stored && self.handle.read().teach.present.is_saved())
         {
             self.handle.act(move |lab, _| {
-                lab.present.check_saved(&mut lab.workspace.out, platform::stored(key).unwrap_or_default());
+                lab.teach
+                    .present
+                    .check_saved(&mut lab.workspace.out, platform::stored(key).unwrap_or_default());
             });
         } else if !is_stored {
             self.handle.act(move |lab, _| lab.report_not_stored(key));

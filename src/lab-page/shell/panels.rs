@@ -107,9 +107,10 @@ fn resizer(height: PanelHeight, handle: &Handle) -> Html {
 #[component]
 pub(crate) fn SideColumn(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
-    let asks = lab.present.shows_question();
-    let open =
-        shown(lab).map(|(open, _)| open).filter(|open| open.panel != Panel::COMPARE && !lab.present.hides());
+    let asks = lab.teach.present.shows_question();
+    let open = shown(lab)
+        .map(|(open, _)| open)
+        .filter(|open| open.panel != Panel::COMPARE && !lab.teach.present.hides());
     html! {
         <aside class={classes!("panels", (open.is_none() && !asks).then_some("empty"))} aria-label={open.map_or(texts::THIS_RUN, |open| open.title)}>
             if asks { { question_card(lab, handle) } }

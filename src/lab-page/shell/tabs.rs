@@ -39,13 +39,13 @@ pub(crate) const TABS: &[Tab] = &[
 
 /// The tab of the open panel. “Why?” takes the panel's place while it is open.
 pub(super) fn open(lab: &Lab) -> Option<&'static Tab> {
-    let panel = lab.page().panel.filter(|_| !lab.stepper.is_open())?;
+    let panel = lab.page().panel.filter(|_| !lab.explain.stepper.is_open())?;
     TABS.iter().find(|tab| tab.panels.contains(&panel))
 }
 
 /// The tabs that are offered. The instructor's panel opens from an assignment's card, so students see no tab for it.
 pub(super) fn offered(lab: &Lab) -> impl Iterator<Item = &'static Tab> {
-    let (page, challenge) = (lab.page(), lab.assignments.challenge(lab.page()));
+    let (page, challenge) = (lab.page(), lab.teach.assignments.challenge(lab.page()));
     TABS.iter().filter(move |tab| {
         let is_needed =
             tab.name != Panel::ASSIGNMENT && challenge.is_none_or(|level| level.needs_tab(tab.name));

@@ -58,7 +58,7 @@ pub(crate) static TOOLS: Tools = Tools {
     },
     catch_up_with_tabs: |lab| lab.catch_up_with_tabs(platform::stored),
     arrive_outside_assignment: Lab::arrive_outside_assignment,
-    resume_presentation: |lab, stored| lab.present.resume_after_reload(&mut lab.workspace, stored),
+    resume_presentation: |lab, stored| lab.teach.present.resume_after_reload(&mut lab.workspace, stored),
     try_again: |lab, side| lab.retry_jobs(side),
     services: |handle| {
         Box::new(ToolServices {
@@ -85,7 +85,7 @@ thread_local! {
 /// may have an offer.
 pub(crate) fn follow(lab: &Lab) -> bool {
     // The tools store a changed run for the next visit, so such a run needs them even if they aren't prefetched.
-    if lab.trade.awaits_table()
+    if lab.compare.trade.awaits_table()
         || PREFETCH.get() == Prefetch::Refused && lab.run(Side::A).session.changes().can_undo()
     {
         lazy::wanted();
@@ -161,8 +161,8 @@ impl Services for ToolServices {
                 platform::fetch(
                     &path,
                     self.handle.on(|lab, _, text: Option<String>| {
-                        lab.guided.receive_scenes(&mut lab.workspace, text.as_deref());
-                        lab.present.on_scene_loaded(&mut lab.workspace, &mut lab.guided);
+                        lab.teach.guided.receive_scenes(&mut lab.workspace, text.as_deref());
+                        lab.teach.present.on_scene_loaded(&mut lab.workspace, &mut lab.teach.guided);
                     }),
                 );
             }

@@ -10,3 +10,16 @@ pub(crate) mod texts;
 
 #[cfg(test)]
 mod tests;
+
+use checks::Checks;
+use meters::Meters;
+use models::Models;
+use replay::Replay;
+
+#[derive(Default)]
+pub struct Results {
+    pub meters: Meters,
+    pub checks: Checks,
+    pub models: Models,
+    pub replay: Replay,
+}

@@ -235,7 +235,7 @@ fn assert_blame_survives_replay(lab: &mut Lab, subject: Subject, checked: &mut C
         Subject::LostWrite(_) | Subject::OverwrittenWrite(_) => Time(now.0 + Span::from_s(1).0),
         _ => violated.unwrap_or(now),
     };
-    let why = lab.why.explain(&mut lab.workspace.runs[Side::A], Side::A, subject);
+    let why = lab.explain.why.explain(&mut lab.workspace.runs[Side::A], Side::A, subject);
     let (why, run) = (why.unwrap_or_else(|| panic!("{about}: no explanation")), lab.run(Side::A));
     assert_carried(run, &why.waits, checked, about);
     assert_no_working_direction_is_blamed(run, &plain(&why.says), about);

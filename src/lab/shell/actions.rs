@@ -26,14 +26,14 @@ use netsplit_sim::ids::OpId;
 impl Lab {
     /// A pointer went down on a map.
     pub fn press_map(&mut self, side: Side, on: Option<Target>, at: Point, touch: bool) {
-        self.headline.dismiss_menu();
+        self.design.headline.dismiss_menu();
         self.maps[side].press(&mut self.workspace, on, at, touch);
     }
 
     /// Closes the menus and the Share card, and leaves the focus where it is.
     pub fn dismiss_menus(&mut self) {
-        self.headline.dismiss_menu();
-        self.share.dismiss();
+        self.design.headline.dismiss_menu();
+        self.teach.share.dismiss();
         for side in [Side::A, Side::B] {
             self.maps[side].dismiss_menu(&mut self.workspace.clock);
         }
@@ -55,7 +55,9 @@ impl Lab {
             map.close_menu(workspace);
         }
         match command {
-            Command::One(Action::Reshape(change)) => self.sharding.reshape(workspace, side, change.clone()),
+            Command::One(Action::Reshape(change)) => {
+                self.design.sharding.reshape(workspace, side, change.clone())
+            }
             Command::One(action) => _ = workspace.act(side, action.clone()),
             Command::All(actions) => workspace.act_all(side, actions.clone()),
             Command::Inspect(node) => self.inspect_node(side, Some(*node)),
@@ -67,17 +69,17 @@ impl Lab {
 
     /// Sends a request for the watched key. The stepper and a followed request would hide its arrows, so they close.
     pub fn send_watched(&mut self, client: ClientId, call: Call) {
-        self.stepper.dismiss();
-        self.follow.dismiss();
+        self.explain.stepper.dismiss();
+        self.explain.follow.dismiss();
         self.maps[Side::A].dismiss_menu(&mut self.workspace.clock);
-        self.watch.send(&mut self.workspace, client, call);
+        self.explain.watch.send(&mut self.workspace, client, call);
     }
 
     /// Opens the first of a tab's panels, or closes the tab if it is open. A running comparison comes first in its tab.
     pub fn toggle_tab(&mut self, panels: &[Panel]) {
         let workspace = &mut self.workspace;
         // The stepper hides the open panel, and the playhead stays at the moment that it explained.
-        let was_hidden = self.stepper.dismiss().is_some();
+        let was_hidden = self.explain.stepper.dismiss().is_some();
         let first = panels.iter().find(|panel| (**panel == Panel::COMPARE) == workspace.runs.is_comparing());
         match (workspace.page.panel.filter(|open| panels.contains(open)), first.or(panels.first())) {
             (Some(open), _) if was_hidden => workspace.page.open_panel(open, &mut workspace.out),
@@ -117,45 +119,50 @@ impl Lab {
 
     /// Opens or closes the menu of a phrase of the sentence.
     pub fn toggle_phrase(&mut self, word: Phrase) {
-        if self.headline.toggle_menu(word, &mut self.workspace.out) {
+        if self.design.headline.toggle_menu(word, &mut self.workspace.out) {
             self.maps[Side::A].dismiss_menu(&mut self.workspace.clock);
         }
     }
 
     /// Opens the failure that the search found, and replays it in the stepper.
     pub fn replay_failure(&mut self) {
-        if let Some(checker) = self.fault_search.open_failure(&mut self.workspace) {
+        if let Some(checker) = self.check.fault_search.open_failure(&mut self.workspace) {
             // The features have to drop their state of the old run before the replay starts.
             self.deliver_events();
             let start = if self.page().reduced_motion { Start::Answer } else { Start::Replay };
-            self.stepper.open_at(&mut self.workspace, Side::A, Some(Subject::Violation(checker)), start);
+            self.explain.stepper.open_at(
+                &mut self.workspace,
+                Side::A,
+                Some(Subject::Violation(checker)),
+                start,
+            );
         }
     }
 
     /// Switches to the weaker replication that the last search suggests, and searches again.
     pub fn search_weaker_mode(&mut self, side: Side) {
-        let mode = self.fault_search.search().and_then(|search| search.weaker_mode);
+        let mode = self.check.fault_search.search().and_then(|search| search.weaker_mode);
         if mode.is_some_and(|mode| protocol::choose_mode(&mut self.workspace, side, mode)) {
-            self.fault_search.start(&mut self.workspace, side, self.jobs.cores());
+            self.check.fault_search.start(&mut self.workspace, side, self.state.jobs.cores());
         }
     }
 
     /// Chooses the runs that the controls change.
     pub fn choose_sides(&mut self, sides: Sides) {
         self.workspace.runs.choose(sides);
-        self.setup.drop_draft(Side::A);
+        self.design.setup.drop_draft(Side::A);
     }
 
     /// Adds a class's most different solutions to the presentation.
     pub fn present_solutions(&mut self) {
-        self.present.add_slide(&mut self.workspace.out, self.assignments.solutions_slide());
-        self.present.set_preparing(true);
+        self.teach.present.add_slide(&mut self.workspace.out, self.teach.assignments.solutions_slide());
+        self.teach.present.set_preparing(true);
     }
 
     /// The browser reports whether it has copied this text.
     pub fn report_copy(&mut self, text: &str, has_copied: bool) {
         let is_snippet = self.snippet(Side::A).is_some_and(|snippet| snippet == text);
-        self.share.report_copy(&mut self.workspace, is_snippet, has_copied);
+        self.teach.share.report_copy(&mut self.workspace, is_snippet, has_copied);
     }
 
     /// Saves the map with its meters. `format` is `svg` or `png`.
@@ -167,13 +174,13 @@ impl Lab {
     /// Brings the space-time diagram up to the playhead.
     pub fn update_diagram(&mut self, side: Side) {
         let workspace = &self.workspace;
-        self.views[side].spacetime.update(
+        self.inspect.views[side].spacetime.update(
             &workspace.runs[side],
             workspace.watched(),
             workspace.clock.playing,
         );
         if workspace.shows_results(side) {
-            self.views[side].spacetime.sample_outcomes(&workspace.runs[side]);
+            self.inspect.views[side].spacetime.sample_outcomes(&workspace.runs[side]);
         }
     }
 
@@ -186,7 +193,8 @@ impl Lab {
     pub fn save_diagram(&mut self, side: Side, format: &str) {
         self.update_diagram(side);
         let witness = self.violation(side).map(|(_, witness)| witness).unwrap_or_default();
-        let picture = pictures::of_diagram(&self.workspace.runs[side], &self.views[side].spacetime, witness);
+        let picture =
+            pictures::of_diagram(&self.workspace.runs[side], &self.inspect.views[side].spacetime, witness);
         self.workspace.out.push(picture.save(&format!("-space-time.{format}")));
     }
 
@@ -196,8 +204,8 @@ impl Lab {
 
     /// The picture that goes with a copied link: the table of all modes if it is open and complete, or else the map.
     pub fn shared_picture(&mut self, side: Side, draw: DrawMap) -> pictures::Picture {
-        if self.shows_modes_table() && self.all_modes.is_complete(&self.workspace) {
-            self.all_modes.picture(self.run(side))
+        if self.shows_modes_table() && self.compare.all_modes.is_complete(&self.workspace) {
+            self.compare.all_modes.picture(self.run(side))
         } else {
             self.map_picture(side, draw)
         }
@@ -207,7 +215,7 @@ impl Lab {
     pub fn map_picture(&mut self, side: Side, draw: DrawMap) -> pictures::Picture {
         let (mut picture, mut flights) = (self.picture(side), Vec::new());
         let width = picture.size.width - 2.0 * pictures::BAR_MARGIN;
-        picture.key_space = self.sharding.bar(&self.workspace, side, width).map(Opaque::new);
+        picture.key_space = self.design.sharding.bar(&self.workspace, side, width).map(Opaque::new);
         self.map(side).flights(&mut flights);
         picture.keep_off_texts(&mut flights);
         let (map, size) =
@@ -222,9 +230,11 @@ impl Lab {
         self.update_diagram(side);
         let (picture, workspace) = (self.picture(side), &self.workspace);
         let (run, page) = (&workspace.runs[side], &workspace.page);
-        let effect = if let Some(assignment) = self.assignments.current(page) {
-            let (lines, address) =
-                (self.assignments.handout_lines(page), page.address(&self.assignments.route(None)));
+        let effect = if let Some(assignment) = self.teach.assignments.current(page) {
+            let (lines, address) = (
+                self.teach.assignments.handout_lines(page),
+                page.address(&self.teach.assignments.route(None)),
+            );
             Handout { lines, address, draw, key }.of_assignment(
                 &assignment.start,
                 &self.maps[side],
@@ -233,7 +243,11 @@ impl Lab {
         } else {
             let (lines, address) =
                 (handout::describe_run(run, page), workspace.address().unwrap_or_default());
-            Some(Handout { lines, address, draw, key }.of_run(run, &picture, &self.views[side].spacetime))
+            Some(Handout { lines, address, draw, key }.of_run(
+                run,
+                &picture,
+                &self.inspect.views[side].spacetime,
+            ))
         };
         self.workspace.out.extend(effect);
     }

@@ -15,7 +15,7 @@ use crate::state::worker::trial::Period;
 impl Lab {
     /// Applies the entry with this number in a menu of the sentence.
     pub fn choose_phrase(&mut self, word: Phrase, number: usize) {
-        self.headline.close_menu(&mut self.workspace.out);
+        self.design.headline.close_menu(&mut self.workspace.out);
         match headline::choices(self.run(Side::A), word).get(number) {
             // It changes nothing now, but a later choice may have to keep it.
             Some(choice) if choice.is_chosen => {
@@ -36,8 +36,8 @@ impl Lab {
             headline::choose(&mut self.workspace, side, word, id);
             return;
         }
-        self.stepper.leave(&mut self.workspace);
-        let (end, mut is_switch) = (self.replay.end(&self.workspace), false);
+        self.explain.stepper.leave(&mut self.workspace);
+        let (end, mut is_switch) = (self.results.replay.end(&self.workspace), false);
         let has_table = self.change_design(source, true, &mut |lab| {
             if source == Source::Phrase(Phrase::Replication) {
                 headline::nodes::grow_for_replication(&mut lab.workspace, side);
@@ -52,14 +52,14 @@ impl Lab {
         let first = run.session.scenario().script.first().map(|step| step.at).filter(|at| *at < end.until);
         if let Some(first) = first.filter(|_| is_switch && !has_table && may_replay) {
             self.deliver_events();
-            self.replay.play_incident(&mut self.workspace, first, end);
+            self.results.replay.play_incident(&mut self.workspace, first, end);
         }
     }
 
     /// Gives a control of Settings a new value. `done` is false while its slider is still being dragged.
     pub fn enter_setting(&mut self, side: Side, name: &str, entry: &Entry, done: bool) {
         self.change_design(Source::Settings, false, &mut |lab| {
-            lab.setup.enter(&mut lab.workspace, side, name, entry, done);
+            lab.design.setup.enter(&mut lab.workspace, side, name, entry, done);
         });
     }
 
@@ -73,11 +73,11 @@ impl Lab {
 
     /// Releases the pinned slider at this position.
     pub fn move_pin(&mut self, position: &str) {
-        let Some(with_value) = self.pin.release(&self.workspace, position) else { return };
-        self.stepper.leave(&mut self.workspace);
+        let Some(with_value) = self.compare.pin.release(&self.workspace, position) else { return };
+        self.explain.stepper.leave(&mut self.workspace);
         let run = &self.workspace.runs[Side::A];
         let design = with_value(run, run.session.scenario());
-        self.trade.continue_with_pin(&|previous| with_value(run, previous), &design);
+        self.compare.trade.continue_with_pin(&|previous| with_value(run, previous), &design);
         self.change_design(Source::Pin, false, &mut |lab| {
             lab.workspace.begin_undo_group();
             lab.workspace.edit_from_start(Side::A, design.clone());
@@ -86,14 +86,14 @@ impl Lab {
 
     /// Performs the offer of the trade button.
     pub fn accept_trade(&mut self) {
-        let Some(offer) = self.trade.offer() else { return };
+        let Some(offer) = self.compare.trade.offer() else { return };
         if let Some(node) = offer.cuts_off() {
             self.maps[Side::A].show_stroke_around(&self.workspace, node);
         }
         // Without an incident to replay, the playhead returns to where the user was.
-        self.stepper.leave(&mut self.workspace);
-        let plays_on = self.replay.end(&self.workspace).plays_on;
-        if let Some(period) = self.trade.accept(&mut self.workspace) {
+        self.explain.stepper.leave(&mut self.workspace);
+        let plays_on = self.results.replay.end(&self.workspace).plays_on;
+        if let Some(period) = self.compare.trade.accept(&mut self.workspace) {
             self.replay_period(period, plays_on);
         }
     }
@@ -106,10 +106,10 @@ impl Lab {
         has_side_effects: bool,
         action: &mut dyn FnMut(&mut Self),
     ) -> bool {
-        let plays_on = self.replay.end(&self.workspace).plays_on;
-        let before = self.trade.before_change(&mut self.workspace, source, has_side_effects);
+        let plays_on = self.results.replay.end(&self.workspace).plays_on;
+        let before = self.compare.trade.before_change(&mut self.workspace, source, has_side_effects);
         action(self);
-        let period = before.and_then(|before| self.trade.after_change(&self.workspace, before));
+        let period = before.and_then(|before| self.compare.trade.after_change(&self.workspace, before));
         period.inspect(|period| self.replay_period(*period, plays_on)).is_some()
     }
 
@@ -119,7 +119,7 @@ impl Lab {
             // The features have to drop their state of the old run before the replay starts.
             self.deliver_events();
             let end = End { until: period.end(), plays_on };
-            self.replay.play_incident(&mut self.workspace, period.sent().from, end);
+            self.results.replay.play_incident(&mut self.workspace, period.sent().from, end);
         }
     }
 }

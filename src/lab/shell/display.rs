@@ -54,7 +54,7 @@ impl Lab {
     }
 
     pub fn shown_views(&self) -> &Views {
-        &self.views[self.shown_side()]
+        &self.inspect.views[self.shown_side()]
     }
 
     pub fn map(&self, side: Side) -> Map<'_> {
@@ -62,7 +62,7 @@ impl Lab {
     }
 
     pub fn assignment(&self) -> Option<&Assignment> {
-        self.assignments.current(self.page())
+        self.teach.assignments.current(self.page())
     }
 
     /// The code that shows the missed goals. A drag is about to change them, and has estimates of its own to show.
@@ -77,12 +77,12 @@ impl Lab {
 
     /// `adjust` changes the picture before its labels are placed.
     pub(super) fn picture_with(&self, side: Side, adjust: fn(&mut MapPicture)) -> MapPicture {
-        let mut picture = self.map(side).picture(self.meters.latencies(side));
-        if self.follow.is_open() {
-            picture.dimmed = self.follow.bystanders().to_vec();
+        let mut picture = self.map(side).picture(self.results.meters.latencies(side));
+        if self.explain.follow.is_open() {
+            picture.dimmed = self.explain.follow.bystanders().to_vec();
         } else {
-            self.watch.draw(side, self.map(side), !self.page().reduced_motion, &mut picture);
-            self.story.draw(self.map(side), self.stepper.is_open(), &mut picture);
+            self.explain.watch.draw(side, self.map(side), !self.page().reduced_motion, &mut picture);
+            self.explain.story.draw(self.map(side), self.explain.stepper.is_open(), &mut picture);
             if let Some(tools) = self.teaching_tools {
                 (tools.draw_step)(self, side, &mut picture);
             }
@@ -98,7 +98,7 @@ impl Lab {
     /// The map at the moment of the question, as large as the lab's map is now. It replays the run, so keep the result.
     pub fn map_at_question(&self) -> Option<MapPicture> {
         // A slide's link opens at its question.
-        let address = list::route(self.present.entry()?).print();
+        let address = list::route(self.teach.present.entry()?).print();
         let (mut copy, size) = (Self::new("", &address, &Preferences::default()), self.maps[Side::A].size());
         copy.dispatch(To::A, &|copy, _| {
             copy.workspace.runs[Side::A].resume(u64::MAX);
@@ -110,13 +110,13 @@ impl Lab {
 
     /// The state of the band that a moving pointer changes, so that the page can tell when to draw it again.
     pub fn pointing(&self, side: Side) -> (Pointed, Option<SplitDrag>) {
-        (self.run(side).pointed, self.sharding.drag(side))
+        (self.run(side).pointed, self.design.sharding.drag(side))
     }
 
     /// The band's answer to what the user follows, points at or has selected.
     pub fn band_feedback(&self, side: Side) -> Option<netsplit_shards::headline::Headline> {
         // The followed request's route already says where the selected key lives.
-        self.follow.headline(self.run(side)).or_else(|| band::location(&self.workspace, side))
+        self.explain.follow.headline(self.run(side)).or_else(|| band::location(&self.workspace, side))
     }
 
     pub fn has_caption(&self, side: Side) -> bool {
@@ -129,12 +129,16 @@ impl Lab {
 
     pub fn status(&mut self, side: Side) -> Option<Status> {
         let run = self.run(side);
-        let mut status = match self.watch.recovery_caption(side, run).or_else(|| watch::caption(run)) {
+        let mut status = match self.explain.watch.recovery_caption(side, run).or_else(|| watch::caption(run))
+        {
             Some(caption) if self.workspace.shows_results(side) => status::after_losses(run, caption),
             Some(caption) => caption,
             None => {
-                let election =
-                    self.story.election_caption(run).filter(|_| !self.is_comparing() && !run.is_guided);
+                let election = self
+                    .explain
+                    .story
+                    .election_caption(run)
+                    .filter(|_| !self.is_comparing() && !run.is_guided);
                 status::status(&mut self.workspace, side, &self.maps[side], election)?
             }
         };
@@ -158,30 +162,30 @@ impl Lab {
     pub fn announces_status(&self) -> bool {
         let run = self.run(Side::A);
         let has_caption =
-            self.page().route.is_chapter() || self.stepper.is_open() || watch::caption(run).is_some();
+            self.page().route.is_chapter() || self.explain.stepper.is_open() || watch::caption(run).is_some();
         !has_caption && !self.is_holding() && !self.clock().rebuilding
     }
 
     /// False while a class predicts the result, in guided scenes, and from the viewpoint of one node.
     pub fn shows_meters(&self) -> bool {
-        let is_other_view = self.present.has_other_view()
-            && (!self.present.shows_outcome() || self.present.showing().view == View::Meters);
+        let is_other_view = self.teach.present.has_other_view()
+            && (!self.teach.present.shows_outcome() || self.teach.present.showing().view == View::Meters);
         let has_results = self.workspace.shows_results(self.shown_side())
-            || !self.guided.meters(&self.workspace).is_empty();
+            || !self.teach.guided.meters(&self.workspace).is_empty();
         has_results && !self.page().route.is_page() && !is_other_view
     }
 
     /// Whether the table of all modes is the main view. An explanation takes precedence.
     pub fn shows_modes_table(&self) -> bool {
-        self.page().shows_all_modes() && !self.stepper.is_open() && !self.follow.is_open()
+        self.page().shows_all_modes() && !self.explain.stepper.is_open() && !self.explain.follow.is_open()
     }
 
     /// Whether a scene's diagram fills the lab. It then takes the meters' room too, since a scene has too few requests for them.
     pub fn shows_scene_diagram(&self) -> bool {
         let is_full = self.page().is_open(Panel::SPACE_TIME) && self.page().panel_height.is_full();
         is_full
-            && self.views[Side::A].spacetime.filter.is_from_scene()
-            && !self.follow.is_open()
+            && self.inspect.views[Side::A].spacetime.filter.is_from_scene()
+            && !self.explain.follow.is_open()
             && !self.is_comparing()
     }
 
@@ -209,12 +213,18 @@ impl Lab {
         let mut conflicts = PerSide::default();
         self.workspace.runs.sides().iter().for_each(|&side| conflicts[side] = self.map(side).conflicts());
         let shows_load = self.workspace.shows_load();
-        self.meters.view(&mut self.workspace.runs, &self.workspace.clock, estimate_ms, &conflicts, shows_load)
+        self.results.meters.view(
+            &mut self.workspace.runs,
+            &self.workspace.clock,
+            estimate_ms,
+            &conflicts,
+            shows_load,
+        )
     }
 
     /// A title for each run of a comparison. A guided scene has its own. `None` without a comparison.
     pub fn side_titles(&mut self) -> Option<[String; 2]> {
-        match self.guided.current(&self.workspace).map(|(scene, _)| scene.sides.as_slice()) {
+        match self.teach.guided.current(&self.workspace).map(|(scene, _)| scene.sides.as_slice()) {
             Some([a, b]) if self.is_comparing() => Some([a.clone(), b.clone()]),
             _ => match self.teaching_tools {
                 Some(tools) => (tools.side_titles)(self),
@@ -226,7 +236,7 @@ impl Lab {
 
     /// The HTML that embeds the run or the guided scene in another page, while the share card is open.
     pub fn snippet(&self, side: Side) -> Option<String> {
-        let scene = self.guided.shown(&self.workspace).map(|(scene, _)| &**scene);
-        self.share.snippet(self.run(side), self.page(), scene, self.has_recovery())
+        let scene = self.teach.guided.shown(&self.workspace).map(|(scene, _)| &**scene);
+        self.teach.share.snippet(self.run(side), self.page(), scene, self.has_recovery())
     }
 }

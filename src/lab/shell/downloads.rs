@@ -41,51 +41,53 @@ pub(super) struct TeachingTools {
 pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
     open_tool: Lab::open_tool,
     open_presentation: |lab, list, index, audience| {
-        lab.present.open_list(&mut lab.workspace, &mut lab.guided, list, index, audience);
+        lab.teach.present.open_list(&mut lab.workspace, &mut lab.teach.guided, list, index, audience);
     },
     open_assignment: |lab, code, run, is_restored| {
-        lab.assignments.open(&mut lab.workspace, code, run, is_restored);
+        lab.teach.assignments.open(&mut lab.workspace, code, run, is_restored);
     },
     return_to_assignment: Lab::return_to_assignment,
-    retitle_assignment: |lab| lab.assignments.adopt_title(&mut lab.workspace),
-    mark_map: |lab, side, picture| lab.assignments.mark_map(&lab.workspace, lab.map(side), picture),
+    retitle_assignment: |lab| lab.teach.assignments.adopt_title(&mut lab.workspace),
+    mark_map: |lab, side, picture| lab.teach.assignments.mark_map(&lab.workspace, lab.map(side), picture),
     prepare_steps: Lab::prepare_steps,
-    draw_step: |lab, side, picture| lab.stepper.draw(&lab.story, side, lab.map(side), picture),
-    mark_status: |lab, status| lab.assignments.mark_status(&lab.workspace, status),
-    headline: |lab, live| lab.trade.headline(&lab.workspace, lab.map(Side::A), live),
-    mark_meters: |lab, view| lab.assignments.mark_meters(&lab.workspace, view),
-    side_titles: |lab| lab.titles.get(&lab.workspace),
+    draw_step: |lab, side, picture| {
+        lab.explain.stepper.draw(&lab.explain.story, side, lab.map(side), picture)
+    },
+    mark_status: |lab, status| lab.teach.assignments.mark_status(&lab.workspace, status),
+    headline: |lab, live| lab.compare.trade.headline(&lab.workspace, lab.map(Side::A), live),
+    mark_meters: |lab, view| lab.teach.assignments.mark_meters(&lab.workspace, view),
+    side_titles: |lab| lab.compare.titles.get(&lab.workspace),
     continue_run: Lab::continue_latest_run,
     revert: |lab, edit| match (&edit.from, &edit.to) {
         (Work::Slides { own: from, .. }, Work::Slides { own, linked }) => {
-            lab.present.revert(&mut lab.workspace.out, from, own, linked.as_deref());
+            lab.teach.present.revert(&mut lab.workspace.out, from, own, linked.as_deref());
         }
         (_, Work::Unfinished { line, index, .. }) => {
-            lab.unfinished.revert(&mut lab.workspace.out, line, *index);
+            lab.state.unfinished.revert(&mut lab.workspace.out, line, *index);
         }
-        (_, to) => lab.assignments.revert(&mut lab.workspace, to),
+        (_, to) => lab.teach.assignments.revert(&mut lab.workspace, to),
     },
     tick: |lab| {
-        lab.pin.check(&mut lab.workspace);
+        lab.compare.pin.check(&mut lab.workspace);
         if !lab.is_holding() {
-            lab.share.tick(&lab.workspace);
+            lab.teach.share.tick(&lab.workspace);
             lab.tick_goals();
             lab.keep_work();
             if lab.page().shows_all_modes() {
-                lab.all_modes.update(&mut lab.workspace);
+                lab.compare.all_modes.update(&mut lab.workspace);
             }
         }
         // The offer is about the moment that the stepper returns to.
-        let is_held = lab.is_holding() || lab.stepper.is_open();
-        lab.trade.tick(&mut lab.workspace, is_held, lab.headline.open_menu().is_some());
-        lab.present.tick(&mut lab.workspace);
+        let is_held = lab.is_holding() || lab.explain.stepper.is_open();
+        lab.compare.trade.tick(&mut lab.workspace, is_held, lab.design.headline.open_menu().is_some());
+        lab.teach.present.tick(&mut lab.workspace);
         lab.explain_slide();
     },
-    track_request: |lab, has_time| lab.follow.tick(&mut lab.workspace, has_time),
+    track_request: |lab, has_time| lab.explain.follow.tick(&mut lab.workspace, has_time),
     add_diagram_to_link: |lab, view| lab.shown_views().spacetime.add_to_link(lab.shown_run(), view),
     show_linked_diagram: |lab, view| {
         let side = lab.shown_side();
-        lab.views[side].spacetime.show_link(&lab.workspace.runs[side], view);
+        lab.inspect.views[side].spacetime.show_link(&lab.workspace.runs[side], view);
     },
 };
 
@@ -116,12 +118,12 @@ impl Lab {
 
     /// Like [`Self::with_scripts_of`], for an action that may open any slide of the presentation's list.
     pub fn with_slides(&mut self, action: impl FnOnce(&mut Self) + 'static) {
-        self.with_scripts_of(&list::write(self.present.list()), action);
+        self.with_scripts_of(&list::write(self.teach.present.list()), action);
     }
 
     /// Like [`Self::with_slides`], for one slide.
     pub fn with_slide(&mut self, index: usize, action: impl FnOnce(&mut Self) + 'static) {
-        let code = self.present.list().get(index).map(|slide| slide.code.clone());
+        let code = self.teach.present.list().get(index).map(|slide| slide.code.clone());
         self.with_scripts_of(&code.unwrap_or_default(), action);
     }
 
@@ -143,7 +145,7 @@ impl Lab {
     pub fn show_download(&mut self, download: Option<Download>) {
         let out = &mut self.workspace.out;
         // An open menu's backdrop would cover the notice's buttons.
-        self.headline.close_menu(out);
+        self.design.headline.close_menu(out);
         out.dismiss(&|notice| matches!(notice.tone, Tone::Downloading | Tone::DownloadFailed));
         match download {
             Some(Download::Running) => out.notify(Tone::Downloading, texts::DOWNLOADING),
@@ -176,7 +178,7 @@ mod tests {
         for download in [Download::Running, Download::Failed] {
             lab.show_download(Some(download));
             assert_eq!((lab.download(), lab.workspace.out.notices().len()), (Some(download), 1));
-            assert_eq!(lab.headline.open_menu(), None);
+            assert_eq!(lab.design.headline.open_menu(), None);
         }
         lab.dismiss_notice(lab.workspace.out.notices()[0].number);
         assert_eq!(lab.download(), None);

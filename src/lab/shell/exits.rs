@@ -39,7 +39,7 @@ impl Lab {
             Route::Chapter { .. } => Some(Exit::Scene),
             _ if page.is_open(Panel::GRADING) => Some(Exit::Grading),
             _ if self.assignment().is_some_and(|one| one.puzzle().is_some()) => Some(Exit::Puzzle),
-            _ if self.assignments.challenge(page).is_some() => Some(Exit::Challenge),
+            _ if self.teach.assignments.challenge(page).is_some() => Some(Exit::Challenge),
             _ => page.assignment().map(|_| Exit::Assignment),
         }
     }
@@ -85,10 +85,13 @@ impl Lab {
                 texts::LEFT_ASSIGNMENT
             };
             self.left_assignment = Some(LeftAssignment {
-                route: self.assignments.route(self.assignments.open_link(&self.workspace).as_deref()),
+                route: self
+                    .teach
+                    .assignments
+                    .route(self.teach.assignments.open_link(&self.workspace).as_deref()),
                 run_id: self.workspace.run_id(),
                 panel: self.page().panel,
-                was_submission: self.assignments.shows_submission(),
+                was_submission: self.teach.assignments.shows_submission(),
             });
             self.workspace.out.offer(Tone::Plain, says, Offer::ReturnToAssignment);
         }
@@ -109,7 +112,7 @@ impl Lab {
         self.workspace.out.push(Effect::Address(route.print()));
         self.workspace.page.panel = panel;
         if was_submission {
-            self.assignments.mark_as_submission();
+            self.teach.assignments.mark_as_submission();
         }
         if panel == Some(Panel::GRADING) {
             self.show_grading();

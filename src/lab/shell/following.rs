@@ -15,19 +15,19 @@ impl Lab {
         if !workspace.can_follow_requests() {
             return;
         }
-        self.stepper.dismiss();
+        self.explain.stepper.dismiss();
         self.maps[Side::A].dismiss_menu(&mut workspace.clock);
         if workspace.page.panel.is_some() && workspace.page.panel_height.is_full() {
             workspace.page.resize_panel(PanelHeight::default(), &mut workspace.out);
         }
-        self.follow.open(workspace, choice);
+        self.explain.follow.open(workspace, choice);
     }
 
     /// Follows the latest write that the client's label measures, or else such a read, or else its latest request.
     pub(crate) fn follow_client(&mut self, client: ClientId) {
         let marks = self.picture(Side::A).clients;
         let has_latency = marks.iter().any(|mark| mark.client == client && !mark.latency.is_empty());
-        let measured = self.meters.measured_request(Side::A, client).filter(|_| has_latency);
+        let measured = self.results.meters.measured_request(Side::A, client).filter(|_| has_latency);
         self.follow_request(measured.map_or(Choice::Latest(client), Choice::Operation));
     }
 
@@ -68,10 +68,10 @@ impl Lab {
     }
 
     pub(super) fn tick_follow(&mut self, has_time: &mut dyn FnMut() -> bool) {
-        if self.stepper.is_open() || !self.workspace.can_follow_requests() {
-            self.follow.dismiss();
+        if self.explain.stepper.is_open() || !self.workspace.can_follow_requests() {
+            self.explain.follow.dismiss();
         }
-        self.follow.close_after_gesture(&mut self.workspace, self.maps[Side::A].is_dragging());
+        self.explain.follow.close_after_gesture(&mut self.workspace, self.maps[Side::A].is_dragging());
         if let Some(tools) = self.teaching_tools {
             (tools.track_request)(self, has_time);
         }

@@ -60,24 +60,29 @@ impl Lab {
 
         let workspace = &mut self.workspace;
         self.maps[Side::A].tick(workspace);
-        self.stepper.tick(workspace, real_ms);
-        self.replay.tick(workspace);
-        self.story.tick(workspace, real_ms);
+        self.explain.stepper.tick(workspace, real_ms);
+        self.results.replay.tick(workspace);
+        self.explain.story.tick(workspace, real_ms);
         let (run, clock) = (&mut workspace.runs[Side::A], &workspace.clock);
         let names = run.map_names();
-        let news =
-            self.announcer.follow(&mut run.session, &names, run.viewpoint, clock.playing, clock.clock_ms);
+        let news = self.state.announcer.follow(
+            &mut run.session,
+            &names,
+            run.viewpoint,
+            clock.playing,
+            clock.clock_ms,
+        );
         workspace.out.extend(news.map(Effect::Announce));
         if let Some(tools) = self.teaching_tools {
             (tools.tick)(self);
         }
         self.tick_sharding(Side::A);
         self.deliver_events();
-        self.guided.measure(&mut self.workspace);
+        self.teach.guided.measure(&mut self.workspace);
         self.tick_panels(has_time);
         if !self.is_holding() {
-            self.watch.find_offer(&self.workspace);
-            self.watch.announce(&mut self.workspace);
+            self.explain.watch.find_offer(&self.workspace);
+            self.explain.watch.announce(&mut self.workspace);
         }
 
         if self.is_comparing() {
@@ -95,21 +100,24 @@ impl Lab {
             playback::rebuild(&mut self.workspace, has_time);
         } else if self.workspace.clock.playing {
             let now = self.run(Side::A).session.now();
-            let mut limits = self.stepper.limits().unwrap_or_else(|| self.replay.limits());
-            limits.until = limits.until.min(self.story.next_stop(self.run(Side::A)));
+            let mut limits = self.explain.stepper.limits().unwrap_or_else(|| self.results.replay.limits());
+            limits.until = limits.until.min(self.explain.story.next_stop(self.run(Side::A)));
             self.slow_motion().inspect(|slow| slow.limit(&mut limits));
-            let bookmark = self.present.stop().map_or(Time::MAX, |stop| stop.at.max(now));
-            let until = limits.until.min(self.guided.play_limit(&self.workspace)).min(bookmark);
-            let awaited = self.watch.awaited(self.run(Side::A));
+            let bookmark = self.teach.present.stop().map_or(Time::MAX, |stop| stop.at.max(now));
+            let until = limits.until.min(self.teach.guided.play_limit(&self.workspace)).min(bookmark);
+            let awaited = self.explain.watch.awaited(self.run(Side::A));
             playback::play(&mut self.workspace, real_ms, &Limits { until, ..limits }, awaited, has_time);
-            self.watch.pause_at_response(&mut self.workspace);
+            self.explain.watch.pause_at_response(&mut self.workspace);
         }
     }
 
     /// An election keeps its pace while the user sends a request.
     fn slow_motion(&self) -> Option<SlowMotion> {
-        let requests = [self.story.slow_request(&self.workspace), self.watch.slow_request(&self.workspace)];
-        SlowMotion::of(self.clock(), requests).filter(|_| !self.stepper.is_open())
+        let requests = [
+            self.explain.story.slow_request(&self.workspace),
+            self.explain.watch.slow_request(&self.workspace),
+        ];
+        SlowMotion::of(self.clock(), requests).filter(|_| !self.explain.stepper.is_open())
     }
 
     /// Such as `20× slower`, while slow motion plays.
@@ -119,10 +127,10 @@ impl Lab {
 
     /// Ends the slow motion. Elections and repairs then play at full speed for the rest of the run.
     pub fn skip(&mut self) {
-        if self.story.slow_request(&self.workspace).is_some() {
-            self.story.skip();
+        if self.explain.story.slow_request(&self.workspace).is_some() {
+            self.explain.story.skip();
         }
-        self.watch.skip();
+        self.explain.watch.skip();
         self.workspace.out.push(Effect::Show("status"));
     }
 
@@ -140,14 +148,20 @@ impl Lab {
     }
 
     fn look(&self) -> impl PartialEq + use<> {
-        let link = self.share.card().map(|card| card.address.clone());
-        (self.clock().playing, self.clock().rebuilding, self.trade.look(), link, self.page().mode.has_pin)
+        let link = self.teach.share.card().map(|card| card.address.clone());
+        (
+            self.clock().playing,
+            self.clock().rebuilding,
+            self.compare.trade.look(),
+            link,
+            self.page().mode.has_pin,
+        )
     }
 
     fn tick_sharding(&mut self, side: Side) {
         self.workspace.runs[side].find_bottleneck();
         if let Some(code) = SHARDING.get() {
-            (code.tick)(&mut self.sharding, &mut self.workspace, side);
+            (code.tick)(&mut self.design.sharding, &mut self.workspace, side);
         }
     }
 
@@ -157,11 +171,14 @@ impl Lab {
         let side = runs.shown_side();
         if page.is_open(Panel::MODELS) && !page.route.is_page() && !clock.rebuilding {
             out.extend(
-                self.models.next_task(&runs[side].session).map(|task| Effect::Work(JobQueue::Models, task)),
+                self.results
+                    .models
+                    .next_task(&runs[side].session)
+                    .map(|task| Effect::Work(JobQueue::Models, task)),
             );
         }
         if page.is_open(Panel::EVENTS) {
-            out.extend(self.views[side].events.follow(&runs[side], has_time).map(Effect::Announce));
+            out.extend(self.inspect.views[side].events.follow(&runs[side], has_time).map(Effect::Announce));
         }
     }
 
@@ -176,9 +193,9 @@ impl Lab {
         let side = runs.shown_side();
         clock.playing
             || clock.rebuilding
-            || self.trade.is_preparing()
-            || self.follow.is_advancing()
-            || page.is_open(Panel::EVENTS) && self.views[side].events.is_behind(&runs[side])
+            || self.compare.trade.is_preparing()
+            || self.explain.follow.is_advancing()
+            || page.is_open(Panel::EVENTS) && self.inspect.views[side].events.is_behind(&runs[side])
     }
 
     /// Whether a script is being replayed. That is slow, and there is little to draw until it has finished.
@@ -188,7 +205,7 @@ impl Lab {
 
     /// Whether the user is in the middle of a gesture.
     pub fn is_holding(&self) -> bool {
-        let is_held = |side: &Side| self.maps[*side].is_held() || self.sharding.drag(*side).is_some();
-        self.present.is_guarded() || self.workspace.runs.sides().iter().any(is_held)
+        let is_held = |side: &Side| self.maps[*side].is_held() || self.design.sharding.drag(*side).is_some();
+        self.teach.present.is_guarded() || self.workspace.runs.sides().iter().any(is_held)
     }
 }

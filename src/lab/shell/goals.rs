@@ -15,17 +15,18 @@ use crate::teach::assignments::test_run::{Next, ShownTest};
 impl Lab {
     /// Plays the worst run of the goal with this index, and stops where the harm shows.
     pub fn show_test(&mut self, goal: usize) {
-        let Some(part) = self.assignments.open_test(&mut self.workspace, goal) else { return };
-        self.stepper.dismiss();
-        self.follow.dismiss();
+        let Some(part) = self.teach.assignments.open_test(&mut self.workspace, goal) else { return };
+        self.explain.stepper.dismiss();
+        self.explain.follow.dismiss();
         self.workspace.page.close_panel(&mut self.workspace.out);
-        self.replay.play_part(&mut self.workspace, part);
+        self.results.replay.play_part(&mut self.workspace, part);
         self.workspace.out.push(Effect::Show("stage"));
     }
 
     /// Follows the request that the shown test blames.
     pub fn follow_victim(&mut self) {
-        if let Some(op) = self.assignments.shown_test().and_then(|test| Some(test.victim.as_ref()?.op)) {
+        if let Some(op) = self.teach.assignments.shown_test().and_then(|test| Some(test.victim.as_ref()?.op))
+        {
             self.follow_request(Choice::Operation(OpId(op)));
         }
     }
@@ -37,10 +38,10 @@ impl Lab {
     }
 
     fn end_test(&mut self) {
-        self.stepper.dismiss();
-        self.follow.dismiss();
-        self.replay = Default::default();
-        self.assignments.close_test(&mut self.workspace);
+        self.explain.stepper.dismiss();
+        self.explain.follow.dismiss();
+        self.results.replay = Default::default();
+        self.teach.assignments.close_test(&mut self.workspace);
     }
 
     /// The sentences of “Why?” for a request that failed, was lost or was stale. A slow request's trace explains itself.
@@ -61,8 +62,9 @@ impl Lab {
                 _ => return None,
             }
         };
-        let says = plain(&self.why.explain(run, Side::A, subject)?.says);
-        if !matches!(subject, Subject::Unserved(_)) || self.assignments.shown_test()?.ends_on_request() {
+        let says = plain(&self.explain.why.explain(run, Side::A, subject)?.says);
+        if !matches!(subject, Subject::Unserved(_)) || self.teach.assignments.shown_test()?.ends_on_request()
+        {
             return Some(says);
         }
         // The rest is about the request's messages, and would push the meters off the screen.
@@ -71,11 +73,11 @@ impl Lab {
 
     /// Call it once per frame, except during a drag.
     pub(super) fn tick_goals(&mut self) {
-        match self.assignments.tick_test(&self.workspace) {
+        match self.teach.assignments.tick_test(&self.workspace) {
             Some(Next::Explain(op)) => {
                 let cause = self.cause_of(op).unwrap_or_default();
-                self.assignments.explain_test(cause);
-                if self.assignments.shown_test().is_some_and(ShownTest::ends_on_request) {
+                self.teach.assignments.explain_test(cause);
+                if self.teach.assignments.shown_test().is_some_and(ShownTest::ends_on_request) {
                     self.follow_victim();
                 } else {
                     self.workspace.out.push(Effect::Show("status"));
@@ -84,12 +86,12 @@ impl Lab {
             Some(Next::ReturnToDesign) => self.end_test(),
             None => {}
         }
-        self.assignments.tick(&mut self.workspace);
+        self.teach.assignments.tick(&mut self.workspace);
         if let Some(solved) =
-            self.assignments.challenge(&self.workspace.page).filter(|one| one.counts_as_progress())
+            self.teach.assignments.challenge(&self.workspace.page).filter(|one| one.counts_as_progress())
         {
-            self.unfinished.decline_offer();
-            self.guided.record_played(&mut self.workspace.out, solved.level.code());
+            self.state.unfinished.decline_offer();
+            self.teach.guided.record_played(&mut self.workspace.out, solved.level.code());
         }
     }
 }

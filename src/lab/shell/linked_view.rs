@@ -21,11 +21,11 @@ impl Lab {
         if self.run(Side::A).has_opened_load() {
             view.add_flag(suffix::LOAD);
         }
-        if let Some(op) = self.follow.operation() {
+        if let Some(op) = self.explain.follow.operation() {
             view.add(suffix::REQUEST, &op.0);
         }
-        self.trade.add_to_link(self.run(Side::A), &mut view);
-        self.pin.add_to_link(&mut view);
+        self.compare.trade.add_to_link(self.run(Side::A), &mut view);
+        self.compare.pin.add_to_link(&mut view);
         // A presentation or a scene decides what it shows, and may be hiding a result.
         if !workspace.page.has_tools() {
             return view;
@@ -40,7 +40,7 @@ impl Lab {
         if let Some(tools) = self.teaching_tools.filter(|_| panel == Some(Panel::SPACE_TIME)) {
             (tools.add_diagram_to_link)(self, &mut view);
         }
-        self.stepper.add_to_link(&mut view);
+        self.explain.stepper.add_to_link(&mut view);
         for (sides, name, _) in Sides::ALL {
             if self.is_comparing() && sides == workspace.runs.chosen() && sides != Sides::default() {
                 view.add(suffix::SIDE, &name);
@@ -55,19 +55,19 @@ impl Lab {
         let selection = if run.pointed.chose_shard { suffix::SELECTED_SHARD } else { suffix::SELECTED_KEY };
         view.add_index(selection, run.pointed.chosen.map(|key| key.0 as usize));
         if workspace.page.shows_all_modes() {
-            view.add_switch(suffix::CUTS_OFF_LEADER, self.all_modes.cuts_off_leader.then_some(true));
-            view.add_switch(suffix::ALL_COLUMNS, self.all_modes.shows_all_columns.then_some(true));
+            view.add_switch(suffix::CUTS_OFF_LEADER, self.compare.all_modes.cuts_off_leader.then_some(true));
+            view.add_switch(suffix::ALL_COLUMNS, self.compare.all_modes.shows_all_columns.then_some(true));
         }
         view.add_switch(suffix::RING, run.prefers_ring);
-        view.add_switch(suffix::BY_CLIENT, self.meters.chosen_rows().filter(|_| run.shows_shards()));
+        view.add_switch(suffix::BY_CLIENT, self.results.meters.chosen_rows().filter(|_| run.shows_shards()));
         view
     }
 
     /// Call it when the runs of a link have been opened, and their events delivered.
     pub(super) fn show_linked_view(&mut self, view: &Suffix) {
         self.workspace.report_earlier_link(view.get(suffix::REQUEST).or(view.get(suffix::WHY)).is_some());
-        self.trade.open_link(&self.workspace.runs[Side::A], view);
-        self.pin.open_link(view);
+        self.compare.trade.open_link(&self.workspace.runs[Side::A], view);
+        self.compare.pin.open_link(view);
         if self.page().route.is_lab() {
             self.open_linked_tools(view);
         }
@@ -102,9 +102,9 @@ impl Lab {
             }
         }
         if let Some(is_by_client) = view.switch(suffix::BY_CLIENT) {
-            self.meters.show_by_client(is_by_client);
+            self.results.meters.show_by_client(is_by_client);
         }
-        self.stepper.open_link(&mut self.workspace, view);
+        self.explain.stepper.open_link(&mut self.workspace, view);
     }
 
     fn open_linked_tools(&mut self, view: &Suffix) {
@@ -133,9 +133,9 @@ impl Lab {
                 workspace.runs.choose(sides);
             }
         }
-        self.share.open_after_replay(has_tools && view.get(suffix::SHARE).is_some());
-        self.all_modes.cuts_off_leader = view.switch(suffix::CUTS_OFF_LEADER) == Some(true);
-        self.all_modes.shows_all_columns = view.switch(suffix::ALL_COLUMNS) == Some(true);
+        self.teach.share.open_after_replay(has_tools && view.get(suffix::SHARE).is_some());
+        self.compare.all_modes.cuts_off_leader = view.switch(suffix::CUTS_OFF_LEADER) == Some(true);
+        self.compare.all_modes.shows_all_columns = view.switch(suffix::ALL_COLUMNS) == Some(true);
         self.follow_linked_request(view);
     }
 
@@ -151,13 +151,13 @@ impl Lab {
 
     /// Opens the followed request or the stepper of a slide, when the presentation has come to it.
     pub(super) fn explain_slide(&mut self) {
-        let Some(view) = self.present.take_explanation(&self.workspace) else { return };
-        self.follow.dismiss();
+        let Some(view) = self.teach.present.take_explanation(&self.workspace) else { return };
+        self.explain.follow.dismiss();
         self.deliver_events();
         self.follow_linked_request(&view);
-        self.stepper.open_link(&mut self.workspace, &view);
+        self.explain.stepper.open_link(&mut self.workspace, &view);
         if view.get(suffix::BEFORE).is_some() {
-            self.trade.open_link(&self.workspace.runs[Side::A], &view);
+            self.compare.trade.open_link(&self.workspace.runs[Side::A], &view);
         }
     }
 

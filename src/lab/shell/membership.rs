@@ -29,7 +29,7 @@ impl Lab {
     }
 
     pub fn add(&mut self, side: Side, newcomer: Newcomer, place: &Place) {
-        self.add_bar.close(&mut self.workspace.out);
+        self.design.add_bar.close(&mut self.workspace.out);
         self.apply_plan(side, plan_addition(&self.workspace, side, newcomer, place));
     }
 
@@ -48,7 +48,9 @@ impl Lab {
     fn apply_plan(&mut self, side: Side, plan: Plan) {
         let mut plan = Some(plan);
         self.change_design(Source::Other, false, &mut |lab| {
-            plan.take().into_iter().for_each(|plan| plan.apply(&mut lab.sharding, &mut lab.workspace, side));
+            plan.take()
+                .into_iter()
+                .for_each(|plan| plan.apply(&mut lab.design.sharding, &mut lab.workspace, side));
         });
     }
 }

@@ -33,33 +33,17 @@ use self::exits::LeftAssignment;
 use self::frame::Activity;
 use self::sharding_code::SHARDING;
 pub use self::sharding_code::provide_sharding;
-use crate::check::fault_search::FaultSearch;
-use crate::check::history_check::History;
-use crate::check::validation::evidence::Evidence;
-use crate::check::validation::real_systems::RealSystems;
-use crate::compare::all_modes::AllModes;
-use crate::compare::pin::Pin;
-use crate::compare::side_by_side::titles::Titles;
-use crate::compare::sweep::ParameterSweep;
-use crate::compare::trade::Trade;
-use crate::design::load::LoadControls;
+use crate::check::Check;
+use crate::compare::Compare;
+use crate::design::Design;
 use crate::design::membership::AddBar;
-use crate::design::setup::Setup;
-use crate::design::setup::headline::Headline;
 use crate::design::setup::timeouts;
-use crate::design::sharding::actions::Sharding;
-use crate::explain::follow::Follow;
-use crate::explain::stepper::Stepper;
+use crate::explain::Explain;
 use crate::explain::story::Story;
-use crate::explain::watch::Watch;
-use crate::explain::why::Why;
-use crate::inspect::charts::percentiles::Percentiles;
-use crate::inspect::views::Views;
+use crate::inspect::Inspect;
 use crate::map::MapState;
-use crate::results::checks::Checks;
-use crate::results::meters::Meters;
-use crate::results::models::Models;
-use crate::results::replay::Replay;
+use crate::results::Results;
+use crate::state::State;
 use crate::state::page::announcer::{Announcer, Verbosity};
 use crate::state::page::effect::{Effect, Theme};
 use crate::state::page::panels::PanelHeight;
@@ -71,48 +55,20 @@ use crate::state::unfinished::Unfinished;
 use crate::state::worker::jobs::Jobs;
 use crate::state::workspace::saved_runs::StoredRuns;
 use crate::state::workspace::{Event, Workspace};
-use crate::teach::assignments::Assignments;
-use crate::teach::guided::Guided;
-use crate::teach::present::Present;
-use crate::teach::share::Share;
+use crate::teach::Teach;
 
 pub struct Lab {
     pub workspace: Workspace,
+    pub state: State,
+    pub design: Design,
+    pub inspect: Inspect,
     pub maps: PerSide<MapState>,
-    pub views: PerSide<Views>,
-    pub percentiles: Percentiles,
-    pub setup: Setup,
-    pub headline: Headline,
-    pub sharding: Sharding,
-    pub load_controls: LoadControls,
-    pub add_bar: AddBar,
-    pub meters: Meters,
-    pub checks: Checks,
-    pub models: Models,
-    pub why: Why,
-    pub follow: Follow,
-    pub watch: Watch,
-    pub replay: Replay,
-    pub trade: Trade,
-    pub pin: Pin,
-    later_changes: LaterChanges,
-    titles: Titles,
-    pub share: Share,
-    pub story: Story,
-    pub stepper: Stepper,
-    pub guided: Guided,
-    pub present: Present,
-    pub assignments: Assignments,
+    pub results: Results,
+    pub explain: Explain,
+    pub compare: Compare,
+    pub check: Check,
+    pub teach: Teach,
     left_assignment: Option<LeftAssignment>,
-    pub unfinished: Unfinished,
-    pub fault_search: FaultSearch,
-    pub history: History,
-    pub jobs: Jobs,
-    pub all_modes: AllModes,
-    pub sweep: ParameterSweep,
-    pub evidence: Evidence,
-    pub real_systems: RealSystems,
-    pub announcer: Announcer,
     teaching_tools: Option<&'static TeachingTools>,
     awaits_scripting: Option<Deferred>,
     activity: Activity,
@@ -202,40 +158,20 @@ impl Lab {
         let mut lab = Self {
             workspace,
             maps: PerSide(Side::BOTH.map(MapState::new)),
-            views: PerSide::default(),
-            percentiles: Percentiles::default(),
-            setup: Setup::default(),
-            headline: Headline::default(),
-            sharding: Sharding::default(),
-            load_controls: LoadControls::default(),
-            add_bar: AddBar::default(),
-            meters: Meters::default(),
-            checks: Checks::default(),
-            models: Models::default(),
-            why: Why::default(),
-            follow: Follow::default(),
-            watch: Watch::default(),
-            replay: Replay::default(),
-            trade: Trade::new(preferences.cores),
-            pin: Pin::default(),
-            later_changes: LaterChanges::default(),
-            titles: Titles::default(),
-            share: Share::default(),
-            story: Story::default(),
-            stepper: Stepper::default(),
-            guided: Guided::default(),
-            present: Present::default(),
-            assignments: Assignments::new(preferences.cores),
+            state: State {
+                announcer: Announcer::new(preferences.verbosity),
+                jobs: Jobs::new(preferences.cores),
+                later_changes: LaterChanges::default(),
+                unfinished: Unfinished::default(),
+            },
+            design: Design::default(),
+            inspect: Inspect::default(),
+            results: Results::default(),
+            explain: Explain::default(),
+            compare: Compare::new(preferences.cores),
+            check: Check::default(),
+            teach: Teach::new(preferences.cores),
             left_assignment: None,
-            unfinished: Unfinished::default(),
-            fault_search: FaultSearch::default(),
-            history: History::default(),
-            jobs: Jobs::new(preferences.cores),
-            all_modes: AllModes::default(),
-            sweep: ParameterSweep::default(),
-            evidence: Evidence::default(),
-            real_systems: RealSystems::default(),
-            announcer: Announcer::new(preferences.verbosity),
             teaching_tools,
             awaits_scripting: None,
             activity: Activity::default(),
@@ -265,9 +201,9 @@ impl Lab {
             action(self, side);
             self.deliver_events();
             if self.workspace.page.mode.scene.movable_site.is_some() && !self.is_holding() {
-                self.guided.on_drop(&mut self.workspace);
+                self.teach.guided.on_drop(&mut self.workspace);
             }
-            self.guided.measure(&mut self.workspace);
+            self.teach.guided.measure(&mut self.workspace);
             self.workspace.synchronize(side);
             self.deliver_events();
         }
@@ -278,19 +214,19 @@ impl Lab {
     /// Lets the features react to what has happened in the workspace. [`Self::dispatch`] and [`Self::tick`] call it.
     pub fn deliver_events(&mut self) {
         loop {
-            self.workspace.page.mode.hides_results = self.present.hides();
-            self.workspace.page.mode.slide = self.present.mode();
-            self.workspace.page.mode.scene = self.guided.mode(&self.workspace);
+            self.workspace.page.mode.hides_results = self.teach.present.hides();
+            self.workspace.page.mode.slide = self.teach.present.mode();
+            self.workspace.page.mode.scene = self.teach.guided.mode(&self.workspace);
             self.workspace.refresh_outdated();
-            self.workspace.page.mode.has_table = self.trade.is_comparing(self.run(Side::A));
-            self.workspace.page.mode.has_pin = self.pin.is_shown(&self.workspace);
-            self.replay.follow(&self.workspace);
-            if self.follow.route().is_none() {
+            self.workspace.page.mode.has_table = self.compare.trade.is_comparing(self.run(Side::A));
+            self.workspace.page.mode.has_pin = self.compare.pin.is_shown(&self.workspace);
+            self.results.replay.follow(&self.workspace);
+            if self.explain.follow.route().is_none() {
                 self.workspace.runs[Side::A].spotlight = None;
             }
             let events = self.workspace.take_events();
             if events.is_empty() {
-                if let Some(view) = self.present.take_view() {
+                if let Some(view) = self.teach.present.take_view() {
                     self.show_linked_view(&view);
                     continue;
                 }
@@ -299,7 +235,7 @@ impl Lab {
                 }
                 self.workspace.page.mode.view = self.open_view();
                 if !self.is_holding() {
-                    self.later_changes.show(&mut self.workspace);
+                    self.state.later_changes.show(&mut self.workspace);
                 }
                 return;
             }
@@ -307,9 +243,9 @@ impl Lab {
             events.iter().for_each(|event| self.drop_stale_state(event));
             for &side in self.workspace.runs.sides() {
                 if events.contains(&Event::Updated(side)) {
-                    self.views[side].update(&self.workspace.runs[side]);
-                    self.meters.update(side, &mut self.workspace.runs[side]);
-                    self.watch.update(side, &self.workspace.runs[side]);
+                    self.inspect.views[side].update(&self.workspace.runs[side]);
+                    self.results.meters.update(side, &mut self.workspace.runs[side]);
+                    self.explain.watch.update(side, &self.workspace.runs[side]);
                     self.maps[side].update(&mut self.workspace);
                 }
                 if events.contains(&Event::Refit(side)) {
@@ -325,8 +261,10 @@ impl Lab {
             }
             for event in &events {
                 match event {
-                    Event::Acted(side) => self.later_changes.find(&self.workspace, *side),
-                    Event::Blocked(gesture) => self.guided.on_blocked_gesture(&mut self.workspace, gesture),
+                    Event::Acted(side) => self.state.later_changes.find(&self.workspace, *side),
+                    Event::Blocked(gesture) => {
+                        self.teach.guided.on_blocked_gesture(&mut self.workspace, gesture)
+                    }
                     Event::Reverted(edit) => {
                         if let Some(tools) = self.teaching_tools {
                             (tools.revert)(self, edit);
@@ -340,7 +278,14 @@ impl Lab {
                     Event::ClientClicked(client) => self.follow_client(*client),
                     &Event::ReplicaDropped { side, key, from, to } => {
                         if let Some(code) = SHARDING.get() {
-                            (code.drop_replica)(&mut self.sharding, &mut self.workspace, side, key, from, to);
+                            (code.drop_replica)(
+                                &mut self.design.sharding,
+                                &mut self.workspace,
+                                side,
+                                key,
+                                from,
+                                to,
+                            );
                         }
                     }
                     _ => {}
@@ -350,18 +295,18 @@ impl Lab {
     }
 
     fn update_story(&mut self) {
-        let repair = self.watch.next_repair(self.run(Side::A));
-        self.story.update(&self.workspace, &|run| self.watch.steps(run), repair);
+        let repair = self.explain.watch.next_repair(self.run(Side::A));
+        self.explain.story.update(&self.workspace, &|run| self.explain.watch.steps(run), repair);
     }
 
     fn drop_stale_state(&mut self, event: &Event) {
         if matches!(event, Event::Replaced | Event::ComparisonStarted | Event::Navigated) {
-            self.story = Story::default();
-            self.add_bar = AddBar::default();
-            self.stepper.dismiss();
+            self.explain.story = Story::default();
+            self.design.add_bar = AddBar::default();
+            self.explain.stepper.dismiss();
         }
         if matches!(event, Event::Rewritten(_) | Event::ComparisonStarted | Event::Navigated) {
-            self.later_changes.withdraw(&mut self.workspace.out);
+            self.state.later_changes.withdraw(&mut self.workspace.out);
         }
         if matches!(event, Event::Replaced | Event::Rewritten(_) | Event::Acted(_)) {
             timeouts::withdraw_outdated_offer(&mut self.workspace);
@@ -369,40 +314,41 @@ impl Lab {
         match *event {
             Event::Replaced => {
                 self.reset(Side::A);
-                self.trade.reset();
-                self.headline.dismiss_menu();
-                self.follow.dismiss();
-                (self.checks, self.replay, self.watch, self.pin) = Default::default();
+                self.compare.trade.reset();
+                self.design.headline.dismiss_menu();
+                self.explain.follow.dismiss();
+                (self.results.checks, self.results.replay, self.explain.watch, self.compare.pin) =
+                    Default::default();
             }
             Event::ComparisonStarted => {
                 self.reset(Side::B);
-                (self.views[Side::B], self.titles) = Default::default();
+                (self.inspect.views[Side::B], self.compare.titles) = Default::default();
                 self.invalidate(Side::B);
             }
             Event::KeptB => {
                 self.maps.0.swap(0, 1);
                 self.maps[Side::A].become_a();
-                self.views.0.swap(0, 1);
-                self.setup.keep_b();
-                self.meters.keep_b();
-                self.story.invalidate();
-                self.watch.invalidate(Side::A, &self.workspace.runs[Side::A]);
+                self.inspect.views.0.swap(0, 1);
+                self.design.setup.keep_b();
+                self.results.meters.keep_b();
+                self.explain.story.invalidate();
+                self.explain.watch.invalidate(Side::A, &self.workspace.runs[Side::A]);
             }
             Event::Rewritten(side) => {
-                self.stepper.dismiss();
+                self.explain.stepper.dismiss();
                 self.invalidate(side);
             }
             Event::Navigated => {
                 self.maps[Side::A].forget_menu();
-                self.follow.dismiss();
+                self.explain.follow.dismiss();
             }
             Event::ScreenCleared => {
                 self.maps[Side::A].forget_menu();
-                self.share.dismiss();
+                self.teach.share.dismiss();
             }
             Event::Acted(_) => {
-                self.watch.forget_future(&self.workspace.runs[Side::A]);
-                self.story.on_gesture();
+                self.explain.watch.forget_future(&self.workspace.runs[Side::A]);
+                self.explain.story.on_gesture();
             }
             Event::Updated(_)
             | Event::Refit(_)
@@ -418,10 +364,10 @@ impl Lab {
     /// The side has a different run.
     fn reset(&mut self, side: Side) {
         self.maps[side] = self.maps[Side::A].same_view(side);
-        self.views[side].spacetime.reset();
-        self.setup.reset(side);
-        self.meters.reset(side);
-        self.share.invalidate();
+        self.inspect.views[side].spacetime.reset();
+        self.design.setup.reset(side);
+        self.results.meters.reset(side);
+        self.teach.share.invalidate();
     }
 
     /// The side's run has a different past.
@@ -431,14 +377,14 @@ impl Lab {
         }
         let run = &self.workspace.runs[side];
         self.maps[side].invalidate(run);
-        self.views[side].invalidate();
-        self.setup.invalidate(side, run);
-        self.sharding.invalidate(side);
-        self.meters.invalidate(side);
-        self.load_controls.cancel_drag();
-        self.why.invalidate(side);
-        self.story.invalidate();
-        self.watch.invalidate(side, run);
-        self.follow.invalidate(&self.workspace.runs[Side::A]);
+        self.inspect.views[side].invalidate();
+        self.design.setup.invalidate(side, run);
+        self.design.sharding.invalidate(side);
+        self.results.meters.invalidate(side);
+        self.design.load_controls.cancel_drag();
+        self.explain.why.invalidate(side);
+        self.explain.story.invalidate();
+        self.explain.watch.invalidate(side, run);
+        self.explain.follow.invalidate(&self.workspace.runs[Side::A]);
     }
 }

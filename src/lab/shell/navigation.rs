@@ -66,15 +66,15 @@ impl Lab {
         self.show_linked_view(&view);
         if !is_return {
             self.scroll_to_linked_panel(&view);
-            self.story.open_link(&mut self.workspace);
+            self.explain.story.open_link(&mut self.workspace);
         }
     }
 
     /// Leaves a presentation, a scene or another page.
     fn return_to_lab(&mut self) {
-        self.present.stop_presenting(&mut self.workspace);
-        self.present.set_preparing(false);
-        self.share.dismiss();
+        self.teach.present.stop_presenting(&mut self.workspace);
+        self.teach.present.set_preparing(false);
+        self.teach.share.dismiss();
         self.open_route(Route::Lab, None);
     }
 
@@ -82,7 +82,7 @@ impl Lab {
     pub(super) fn open_tool(&mut self, tool: Tool) {
         let open: fn(&mut Self, Route) = |lab, route| lab.open_route(route, None);
         match tool {
-            Tool::Lessons => self.present.open_own_list(),
+            Tool::Lessons => self.teach.present.open_own_list(),
             Tool::Assignment => self.open_teacher_panel(open),
             Tool::Puzzle => self.open_new(&Assignment::of_puzzle(puzzles::FIRST), open),
             Tool::Exercise => self.open_new(&Assignment::of_exercise(exercises::FIRST), open),
@@ -115,8 +115,8 @@ impl Lab {
         if enters_assignment {
             workspace.forget_earlier_runs();
         }
-        self.present.follow_route(workspace);
-        self.guided.follow_route(workspace);
+        self.teach.present.follow_route(workspace);
+        self.teach.guided.follow_route(workspace);
     }
 
     /// Opens a route, and adds it to the browser's history.
@@ -128,20 +128,20 @@ impl Lab {
     /// Loads what the browser has stored, which other tabs may have added to.
     pub fn load_storage(&mut self, stored: fn(&str) -> Option<String>) {
         if let Some(list) = stored(present::STORED) {
-            self.present.remember(&list);
+            self.teach.present.remember(&list);
         }
-        self.assignments.load_storage(&mut self.workspace, stored);
+        self.teach.assignments.load_storage(&mut self.workspace, stored);
         self.load_unfinished(stored);
     }
 
     /// Call it before each action, which may overwrite a list that all tabs share. A browser can be slow to report another tab's write.
     pub fn catch_up_with_tabs(&mut self, stored: fn(&str) -> Option<String>) {
-        self.present.catch_up(&stored(present::STORED).unwrap_or_default());
-        self.unfinished.catch_up(&stored(unfinished::STORED).unwrap_or_default());
+        self.teach.present.catch_up(&stored(present::STORED).unwrap_or_default());
+        self.state.unfinished.catch_up(&stored(unfinished::STORED).unwrap_or_default());
     }
 
     pub fn press_scene_button(&mut self, press: Press) {
-        if let Some(next) = self.guided.press(&mut self.workspace, press) {
+        if let Some(next) = self.teach.guided.press(&mut self.workspace, press) {
             // The new address comes first, so that the browser stores the next run's id with it.
             self.workspace.out.push(Effect::Address(next.print()));
             self.open_address(&next.print(), None);
@@ -154,14 +154,14 @@ impl Lab {
     }
 
     fn open_teacher_panel(&mut self, open_new: fn(&mut Self, Route)) {
-        self.assignments.make_homework(&mut self.workspace);
+        self.teach.assignments.make_homework(&mut self.workspace);
         if self.workspace.page.assignment().is_none() {
             match assignments::editing::create(self.run(Side::A)) {
                 Ok(route) => open_new(self, route),
                 Err(problem) => return self.workspace.out.report(&[problem]),
             }
         }
-        self.present.set_preparing(false);
+        self.teach.present.set_preparing(false);
         self.workspace.page.open_panel(Panel::ASSIGNMENT, &mut self.workspace.out);
     }
 
@@ -196,7 +196,7 @@ impl Lab {
             Some(Route::Assignment(code, _)) => match Assignment::read(&code) {
                 Ok(_) => {
                     self.go_to(&Route::Assignment(code, None));
-                    self.assignments.store_options(&mut self.workspace.out);
+                    self.teach.assignments.store_options(&mut self.workspace.out);
                     self.show_grading();
                 }
                 Err(why) => self.workspace.out.notify(Tone::Bad, assignments::texts::link_unreadable(why)),
@@ -207,13 +207,13 @@ impl Lab {
 
     /// Whether the grading panel takes submissions. Otherwise it asks for the assignment's link.
     pub fn takes_submissions(&self) -> bool {
-        self.assignment().is_some() && self.assignments.is_chosen_for_grading()
+        self.assignment().is_some() && self.teach.assignments.is_chosen_for_grading()
     }
 
     /// Grades files that were chosen or dropped.
     pub fn open_submissions(&mut self, documents: &[Document]) {
         if self.takes_submissions() {
-            return self.assignments.add_documents(&mut self.workspace, documents);
+            return self.teach.assignments.add_documents(&mut self.workspace, documents);
         }
         self.show_grading();
         self.workspace.out.notify(Tone::Bad, assignments::texts::LINK_FIRST);
@@ -226,8 +226,8 @@ impl Lab {
 
     /// Plays a student's run.
     pub fn open_submission(&mut self, link: &str) {
-        self.go_to(&self.assignments.route(Some(link)));
-        self.assignments.mark_as_submission();
+        self.go_to(&self.teach.assignments.route(Some(link)));
+        self.teach.assignments.mark_as_submission();
         self.workspace.forget_earlier_runs();
         let Workspace { clock, page, out, .. } = &mut self.workspace;
         clock.playing = !page.route.is_task_page();

@@ -15,7 +15,7 @@ impl Lab {
                 }
             }
             Offer::ContinueRun => self.teaching_tools.map_or((), |tools| (tools.continue_run)(self)),
-            Offer::DropLaterChanges => self.later_changes.drop_from_runs(&mut self.workspace),
+            Offer::DropLaterChanges => self.state.later_changes.drop_from_runs(&mut self.workspace),
             Offer::KeepTimeouts => timeouts::restore(&mut self.workspace),
             Offer::Undo => self.workspace.undo(),
         }

@@ -9,7 +9,7 @@ use crate::teach::present::texts;
 impl Lab {
     /// Adds a list, an example, a run, a comparison or a scene to the presentation's list.
     pub fn add_pasted(&mut self, address: &str) {
-        let (present, out) = (&mut self.present, &mut self.workspace.out);
+        let (present, out) = (&mut self.teach.present, &mut self.workspace.out);
         let route = Route::parse(address.split_once('#').map_or("", |(_, fragment)| fragment));
         match (&route, example_of_page(address)) {
             (Route::Present(list, ..), _) => present.add_list(out, list),
@@ -36,8 +36,8 @@ fn example_slide(id: &str) -> Result<Slide, String> {
     while lab.clock().rebuilding {
         lab.tick(0.0, &mut || true);
     }
-    lab.present.add_open_run(&mut lab.workspace, &lab.guided);
-    Ok(lab.present.list().first().cloned().expect("every example fits into a link"))
+    lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided);
+    Ok(lab.teach.present.list().first().cloned().expect("every example fits into a link"))
 }
 
 #[cfg(test)]
@@ -53,19 +53,19 @@ mod tests {
         for id in ["three-cities", "read-your-own-write"] {
             let mut opened = page(&format!("#/example/{id}"));
             settle(&mut opened);
-            opened.present.add_open_run(&mut opened.workspace, &opened.guided);
+            opened.teach.present.add_open_run(&mut opened.workspace, &opened.teach.guided);
             for path in ["lab/#/example/ID", "examples/ID/", "examples/ID/index.html?from=mail#try"] {
                 let mut lab = lab();
                 lab.add_pasted(&(BASE.to_owned() + &path.replace("ID", id)));
                 assert_eq!(
-                    (lab.present.list(), lab.workspace.out.notices()),
-                    (opened.present.list(), &[][..])
+                    (lab.teach.present.list(), lab.workspace.out.notices()),
+                    (opened.teach.present.list(), &[][..])
                 );
             }
         }
         let mut lab = lab();
         lab.add_pasted(&format!("{BASE}examples/sync-or-async/"));
-        assert!(lab.present.list().is_empty());
+        assert!(lab.teach.present.list().is_empty());
         assert!(lab.workspace.out.notices()[0].text.contains(texts::EXAMPLE_HAS_NO_RUN));
     }
 
@@ -87,11 +87,11 @@ mod tests {
         for audience in [Audience::Class, Audience::Student] {
             lab.apply(|lab| lab.add_pasted(&link(&slides, audience)));
         }
-        assert_eq!(lab.present.list(), [slides.clone(), slides.clone()].concat());
+        assert_eq!(lab.teach.present.list(), [slides.clone(), slides.clone()].concat());
         lab.undo();
-        assert_eq!(lab.present.list(), slides);
+        assert_eq!(lab.teach.present.list(), slides);
         lab.add_pasted(&link(&vec![slides[0].clone(); RUNS - 1], Audience::Class));
-        assert_eq!(lab.present.list(), slides);
+        assert_eq!(lab.teach.present.list(), slides);
         assert_eq!(lab.workspace.out.notices().last().unwrap().text, texts::list_is_full(RUNS));
     }
 }

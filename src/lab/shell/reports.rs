@@ -18,22 +18,24 @@ impl Lab {
         }
         let Workspace { clock, page, out, .. } = &mut self.workspace;
         match queue {
-            JobQueue::Models => self.models.on_report(report),
-            JobQueue::Sweep(_) => self.sweep.on_report(report, clock.clock_ms, out),
-            JobQueue::FaultSearch(_) => self.fault_search.on_report(out, page, report),
-            JobQueue::AllModes => self.all_modes.on_report(report),
-            JobQueue::Trials(worker) => self.trade.on_report(worker, report),
-            JobQueue::Evidence => self.evidence.on_report(out, report),
-            JobQueue::RealSystems => self.real_systems.on_report(out, report),
-            JobQueue::History => self.history.on_report(out, report),
-            JobQueue::Grading(batch) => self.assignments.on_report(out, batch, report),
-            JobQueue::Solutions(worker) => self.assignments.on_test_report(out, worker, report),
+            JobQueue::Models => self.results.models.on_report(report),
+            JobQueue::Sweep(_) => self.compare.sweep.on_report(report, clock.clock_ms, out),
+            JobQueue::FaultSearch(_) => self.check.fault_search.on_report(out, page, report),
+            JobQueue::AllModes => self.compare.all_modes.on_report(report),
+            JobQueue::Trials(worker) => self.compare.trade.on_report(worker, report),
+            JobQueue::Evidence => self.check.evidence.on_report(out, report),
+            JobQueue::RealSystems => self.check.real_systems.on_report(out, report),
+            JobQueue::History => self.check.history.on_report(out, report),
+            JobQueue::Grading(batch) => self.teach.assignments.on_report(out, batch, report),
+            JobQueue::Solutions(worker) => self.teach.assignments.on_test_report(out, worker, report),
             JobQueue::Export => files::on_export_report(report, out),
-            JobQueue::Lines => self.views.0.iter_mut().for_each(|views| views.code.lines.on_report(&report)),
+            JobQueue::Lines => {
+                self.inspect.views.0.iter_mut().for_each(|views| views.code.lines.on_report(&report))
+            }
             JobQueue::Scenario => {
                 if let Some((name, route)) = files::on_scenario_report(report, out) {
                     // The card would cover a notice about the download.
-                    self.share.dismiss();
+                    self.teach.share.dismiss();
                     self.with_scripts_of(&route.print(), move |lab| {
                         lab.go_to(&route);
                         files::confirm_opened(&name, &mut lab.workspace.out);
@@ -51,9 +53,9 @@ impl Lab {
             return self.on_report(queue, Report::Failed(texts::BROKE_OFF.to_owned()));
         }
         match queue {
-            JobQueue::Models => self.models.wait_for_retry(),
-            JobQueue::Evidence => self.jobs.retry_later(self.evidence.tasks()),
-            _ => self.jobs.retry_later(unstarted),
+            JobQueue::Models => self.results.models.wait_for_retry(),
+            JobQueue::Evidence => self.state.jobs.retry_later(self.check.evidence.tasks()),
+            _ => self.state.jobs.retry_later(unstarted),
         }
         self.on_report(queue, Report::Failed(texts::NOT_LOADED.to_owned()));
         self.workspace.out.notify(Tone::Retry, texts::NOT_LOADED);
@@ -61,27 +63,33 @@ impl Lab {
 
     /// Retries every job whose worker didn't load.
     pub fn retry_jobs(&mut self, side: Side) {
-        let (workspace, cores) = (&mut self.workspace, self.jobs.cores());
+        let (workspace, cores) = (&mut self.workspace, self.state.jobs.cores());
         workspace.out.dismiss(&|notice| notice.tone == Tone::Retry);
-        self.models.retry();
-        self.assignments.resume_testing(&mut workspace.out);
-        for task in self.jobs.take_failed() {
+        self.results.models.retry();
+        self.teach.assignments.resume_testing(&mut workspace.out);
+        for task in self.state.jobs.take_failed() {
             let out = &mut workspace.out;
             match task {
                 Task::Sweep { .. } => {
-                    self.sweep.start(&workspace.runs[side], cores, workspace.clock.clock_ms, out);
+                    self.compare.sweep.start(&workspace.runs[side], cores, workspace.clock.clock_ms, out);
                 }
-                Task::Hunt { .. } | Task::Answer { .. } => self.fault_search.start(workspace, side, cores),
+                Task::Hunt { .. } | Task::Answer { .. } => {
+                    self.check.fault_search.start(workspace, side, cores)
+                }
                 Task::Measure { group, .. } => {
-                    self.evidence.measure(out, HEADINGS.into_iter().filter(|heading| heading.id == group));
+                    self.check
+                        .evidence
+                        .measure(out, HEADINGS.into_iter().filter(|heading| heading.id == group));
                 }
-                Task::CompareModes { .. } => self.all_modes.retry(),
-                Task::CompareRealSystems => self.real_systems.compare(out),
-                Task::Open { .. } => self.history.check(out),
+                Task::CompareModes { .. } => self.compare.all_modes.retry(),
+                Task::CompareRealSystems => self.check.real_systems.compare(out),
+                Task::Open { .. } => self.check.history.check(out),
                 Task::ReadScenario { .. } => out.push(Effect::Work(JobQueue::Scenario, task)),
                 Task::Export { .. } => out.push(Effect::Work(JobQueue::Export, task)),
-                Task::FindLines { .. } => self.views[side].code.lines.request(&workspace.runs[side], out),
-                Task::Mark { .. } => self.assignments.regrade(workspace),
+                Task::FindLines { .. } => {
+                    self.inspect.views[side].code.lines.request(&workspace.runs[side], out)
+                }
+                Task::Mark { .. } => self.teach.assignments.regrade(workspace),
                 // The whole class has been resumed above.
                 Task::TestSolution(_) => {}
                 // The next frame asks again.
@@ -94,7 +102,7 @@ impl Lab {
     pub fn dismiss_notice(&mut self, number: usize) {
         let out = &mut self.workspace.out;
         if out.notices().iter().any(|notice| notice.number == number && notice.tone == Tone::Retry) {
-            self.jobs.take_failed();
+            self.state.jobs.take_failed();
         }
         out.dismiss(&|notice| notice.number == number);
     }

@@ -46,7 +46,7 @@ mod tests {
 
     fn overload(lab: &mut Lab) {
         lab.dispatch(crate::To::A, &|lab, side| {
-            lab.load_controls.release(&mut lab.workspace, side, "11");
+            lab.design.load_controls.release(&mut lab.workspace, side, "11");
             capacity::set(&mut lab.workspace, side);
         });
         lab.workspace.clock.pause();

@@ -43,7 +43,7 @@ impl Lab {
 
     /// The map as the lab shows it at this size, below the key space if it has one.
     fn still_map(&mut self, size: Size, adjust: fn(&mut MapPicture)) -> MapPicture {
-        let bar = self.sharding.bar(&self.workspace, Side::A, size.width - 2.0 * BAR_MARGIN);
+        let bar = self.design.sharding.bar(&self.workspace, Side::A, size.width - 2.0 * BAR_MARGIN);
         let height = size.height - bar.as_ref().map_or(0.0, |bar| bar.height + 2.0 * BAR_MARGIN);
         self.dispatch(To::A, &|lab, side| lab.maps[side].resize(&lab.workspace, Size { height, ..size }));
         self.tick(0.0, &mut || true);
@@ -55,7 +55,7 @@ impl Lab {
         if self.page().is_open(Panel::SPACE_TIME) {
             self.update_diagram(Side::A);
         }
-        if let Some((recording, view)) = self.views[Side::A].spacetime.shown() {
+        if let Some((recording, view)) = self.inspect.views[Side::A].spacetime.shown() {
             let (run, mut view) = (self.run(Side::A), view.clone());
             view.words.extend(run.names.nodes.iter().cloned().zip(run.map_names().nodes));
             let canvas = Canvas { width: size.width, height: size.height };
@@ -73,7 +73,7 @@ impl Lab {
 
     /// The clients of the last small map.
     pub fn still_clients(&self) -> Vec<StillClient> {
-        self.map(Side::A).still_clients(self.meters.latencies(Side::A))
+        self.map(Side::A).still_clients(self.results.meters.latencies(Side::A))
     }
 
     pub fn in_sync_cards(&self) -> Vec<Rect> {

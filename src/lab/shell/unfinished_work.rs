@@ -35,9 +35,9 @@ impl Lab {
         let keeps_progress = !self.page().is_embedded() && !self.page().mode.is_presenting;
         let out = &mut self.workspace.out;
         match key {
-            unfinished::STORED => self.unfinished.report_not_stored(out),
+            unfinished::STORED => self.state.unfinished.report_not_stored(out),
             ADD_PLAYED if keeps_progress => out.notify(Tone::Bad, texts::PROGRESS_NOT_SAVED),
-            ANSWERS if self.assignments.has_submissions() => {
+            ANSWERS if self.teach.assignments.has_submissions() => {
                 out.notify(Tone::Bad, texts::SUBMISSIONS_NOT_SAVED);
             }
             _ => {}
@@ -57,7 +57,7 @@ impl Lab {
     }
 
     pub(super) fn continue_latest_run(&mut self) {
-        let latest = self.unfinished.runs().first().copied().cloned();
+        let latest = self.state.unfinished.runs().first().copied().cloned();
         if let Some(work) = latest {
             self.continue_work(&work);
         }
@@ -65,29 +65,29 @@ impl Lab {
 
     /// Opens the assignment's starting run. The attempt is then on offer, except in a level, where starting over is routine.
     pub fn start_over(&mut self) {
-        self.go_to(&self.assignments.route(None));
-        let is_level = self.assignments.challenge(self.page()).is_some();
+        self.go_to(&self.teach.assignments.route(None));
+        let is_level = self.teach.assignments.challenge(self.page()).is_some();
         if is_level {
             self.keep_work();
-            self.unfinished.decline_offer();
+            self.state.unfinished.decline_offer();
         }
         self.workspace.report_removal(if is_level { texts::LEVEL_RESET } else { texts::STARTED_OVER });
     }
 
     /// Loads the stored work. If the visit began on the first screen, it also offers a run that no visit has offered yet.
     pub(super) fn load_unfinished(&mut self, stored: fn(&str) -> Option<String>) {
-        self.unfinished.load(&stored(unfinished::STORED).unwrap_or_default());
-        let is_first_screen = !self.unfinished.has_started()
+        self.state.unfinished.load(&stored(unfinished::STORED).unwrap_or_default());
+        let is_first_screen = !self.state.unfinished.has_started()
             && self.page().route == Route::Lab
             && !self.page().is_embedded()
             && !self.run(Side::A).session.changes().can_undo();
         if is_first_screen && stored(unfinished::STORED_NEW_RUN).is_some_and(|value| !value.is_empty()) {
-            self.unfinished.offer_run(&mut self.workspace.out);
+            self.state.unfinished.offer_run(&mut self.workspace.out);
         }
     }
 
     fn restore_explanation(&mut self, work: &Work) {
-        self.assignments.change_draft(&mut self.workspace.out, |draft| {
+        self.teach.assignments.change_draft(&mut self.workspace.out, |draft| {
             if !work.name.is_empty() {
                 draft.name.clone_from(&work.name);
             }
@@ -100,21 +100,21 @@ impl Lab {
     /// Call it once per frame, except during a drag.
     pub(super) fn keep_work(&mut self) {
         // A test's faults aren't the student's work.
-        if self.assignments.shown_test().is_some() {
+        if self.teach.assignments.shown_test().is_some() {
             return;
         }
-        let (kind, is_first) = (self.kind_of_work(), !self.unfinished.has_started());
+        let (kind, is_first) = (self.kind_of_work(), !self.state.unfinished.has_started());
         let counters = [
             kind.map_or(0, |kind| kind as u64 + 1),
             self.workspace.run_id(),
             self.workspace.branches.current as u64,
             self.workspace.runs.edit_revision(),
             self.workspace.runs.sides().len() as u64,
-            self.assignments.revision(),
-            self.assignments.attempts_opened(),
+            self.teach.assignments.revision(),
+            self.teach.assignments.attempts_opened(),
             self.goals_met().map_or(0, |count| count as u64 + 1),
         ];
-        if !self.unfinished.is_outdated(counters) {
+        if !self.state.unfinished.is_outdated(counters) {
             return;
         }
         let open = match kind {
@@ -124,20 +124,22 @@ impl Lab {
             None => None,
         };
         let opened =
-            open.as_ref().filter(|open| self.unfinished.is_newly_opened(open) && !open.is_submission);
-        let stored = opened.and_then(|open| self.unfinished.find(open.work.kind, open.work.id)).cloned();
+            open.as_ref().filter(|open| self.state.unfinished.is_newly_opened(open) && !open.is_submission);
+        let stored =
+            opened.and_then(|open| self.state.unfinished.find(open.work.kind, open.work.id)).cloned();
         // This code is downloaded after the first gesture, which may have changed the run already.
         let is_changed =
             is_first && kind == Some(Kind::Run) && self.run(Side::A).session.changes().can_undo();
         let changed = opened.filter(|_| is_changed && stored.is_none()).map(|open| open.work.clone());
-        self.unfinished.track(&mut self.workspace.out, open);
+        self.state.unfinished.track(&mut self.workspace.out, open);
         if let Some(work) = changed {
-            self.unfinished.store(&mut self.workspace.out, &work);
+            self.state.unfinished.store(&mut self.workspace.out, &work);
         }
         // An attempt's address has no explanation, and the next change would store the attempt without it.
-        let is_unexplained = kind == Some(Kind::Attempt) && self.assignments.draft().explanation.is_empty();
+        let is_unexplained =
+            kind == Some(Kind::Attempt) && self.teach.assignments.draft().explanation.is_empty();
         if let Some(work) =
-            stored.filter(|work| is_unexplained && work.is_shown_to(&self.assignments.draft().name))
+            stored.filter(|work| is_unexplained && work.is_shown_to(&self.teach.assignments.draft().name))
         {
             self.restore_explanation(&work);
         }
@@ -149,44 +151,44 @@ impl Lab {
             _ if page.mode.is_presenting => None,
             None => (page.has_tools() && !page.is_embedded()).then_some(Kind::Run),
             Some(_) if page.is_open(Panel::ASSIGNMENT) => Some(Kind::Draft),
-            Some(_) if page.is_open(Panel::GRADING) || self.assignments.is_puzzle_loading() => None,
+            Some(_) if page.is_open(Panel::GRADING) || self.teach.assignments.is_puzzle_loading() => None,
             // The exercise's own page keeps a student's work.
             Some(_) => self.assignment()?.exercise().is_none().then_some(Kind::Attempt),
         }
     }
 
     fn goals_met(&self) -> Option<usize> {
-        Some(self.assignments.batch(Batch::Own).marks.first()?.reached())
+        Some(self.teach.assignments.batch(Batch::Own).marks.first()?.reached())
     }
 
     /// `None` if the run is too long for a link. The same goes for the next two functions.
     fn open_attempt(&self) -> Option<Open> {
-        let (assignment, Draft { name, explanation }) = (self.assignment()?, self.assignments.draft());
-        let link = self.assignments.open_link(&self.workspace)?;
+        let (assignment, Draft { name, explanation }) = (self.assignment()?, self.teach.assignments.draft());
+        let link = self.teach.assignments.open_link(&self.workspace)?;
         let (scenario, summary) = match assignment.puzzle() {
             Some(_) => (decode(&link).ok()?.scenario, String::new()),
             None => (self.run(Side::A).session.scenario().clone(), self.cluster_summary()),
         };
         let run = fingerprint(&scenario)?;
         // Two students who share a browser may find the same run.
-        let code = self.assignments.code();
+        let code = self.teach.assignments.code();
         let id = if name.is_empty() { hash(&[&code, &run]) } else { hash(&[&code, &run, name, explanation]) };
-        let is_blank = self.assignments.is_at_start(&self.workspace);
+        let is_blank = self.teach.assignments.is_at_start(&self.workspace);
         // After a reload, only the address is left to tell a submission from the teacher's own attempt.
-        let is_unknown = !is_blank && self.unfinished.find(Kind::Attempt, id).is_none();
+        let is_unknown = !is_blank && self.state.unfinished.find(Kind::Attempt, id).is_none();
         Some(Open {
             work: Work {
                 goals_met: self.goals_met(),
                 name: name.clone(),
                 explanation: explanation.clone(),
-                ..work(Kind::Attempt, id, &self.assignments.route(Some(&link)), summary)
+                ..work(Kind::Attempt, id, &self.teach.assignments.route(Some(&link)), summary)
             },
-            opening: self.assignments.attempts_opened(),
+            opening: self.teach.assignments.attempts_opened(),
             run_id: self.workspace.run_id(),
             content: hash(&[&run, name, explanation]),
             is_blank,
-            is_submission: self.assignments.shows_submission()
-                || is_unknown && self.assignments.may_show_submission(),
+            is_submission: self.teach.assignments.shows_submission()
+                || is_unknown && self.teach.assignments.may_show_submission(),
         })
     }
 
@@ -194,7 +196,7 @@ impl Lab {
         let assignment = self.assignment()?;
         let (code, session) = (assignment.code(), &self.run(Side::A).session);
         // The map may have changes that the teacher hasn't made the starting cluster yet.
-        let (link, run) = if assignment.is_design() && !self.assignments.may_show_submission() {
+        let (link, run) = if assignment.is_design() && !self.teach.assignments.may_show_submission() {
             (Some(session.link().ok()?), fingerprint(session.scenario())?)
         } else {
             (None, String::new())
@@ -210,8 +212,8 @@ impl Lab {
         blanks[0].terms.outage.clone_from(&assignment.terms.outage);
         let id = hash(&[&code]);
         Some(Open {
-            work: work(Kind::Draft, id, &self.assignments.route(link.as_deref()), summary),
-            opening: self.assignments.openings(),
+            work: work(Kind::Draft, id, &self.teach.assignments.route(link.as_deref()), summary),
+            opening: self.teach.assignments.openings(),
             run_id: self.workspace.run_id(),
             content: hash(&[&code, &run]),
             is_blank: blanks.contains(assignment),

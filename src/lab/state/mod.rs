@@ -9,3 +9,16 @@ pub mod run;
 pub mod unfinished;
 pub mod worker;
 pub mod workspace;
+
+use page::announcer::Announcer;
+use playback::later_changes::LaterChanges;
+use unfinished::Unfinished;
+use worker::jobs::Jobs;
+
+/// The features of this folder. Like all others, they borrow the [`Workspace`](workspace::Workspace).
+pub struct State {
+    pub announcer: Announcer,
+    pub jobs: Jobs,
+    pub(crate) later_changes: LaterChanges,
+    pub unfinished: Unfinished,
+}

@@ -34,9 +34,10 @@ const TERMS: [(Promise, &str); 13] = [
 
 #[component]
 fn FaultSearchPanel(HandleProps { handle }: &HandleProps) -> Html {
-    let attempt = handle.look(|lab, side| lab.fault_search.describe_attempt(&mut lab.workspace.runs[side]));
+    let attempt =
+        handle.look(|lab, side| lab.check.fault_search.describe_attempt(&mut lab.workspace.runs[side]));
     let lab = handle.read();
-    let (fault_search, run) = (&lab.fault_search, lab.shown_run());
+    let (fault_search, run) = (&lab.check.fault_search, lab.shown_run());
     let (search, guarantee) = (fault_search.search(), fault_search.guarantee(run));
     let answer = search.and_then(Search::answer);
     let is_running = search.is_some() && answer.is_none();
@@ -49,18 +50,18 @@ fn FaultSearchPanel(HandleProps { handle }: &HandleProps) -> Html {
     // It stays the same element, so that it keeps the keyboard's focus.
     let (control, label) = if is_running { ("hunt-stop", texts::STOP) } else { ("hunt-run", texts::SEARCH) };
     let start_or_stop = handle.press(move |lab, side| match is_running {
-        true => lab.fault_search.stop(&mut lab.workspace.out),
-        false => lab.fault_search.start(&mut lab.workspace, side, lab.jobs.cores()),
+        true => lab.check.fault_search.stop(&mut lab.workspace.out),
+        false => lab.check.fault_search.start(&mut lab.workspace, side, lab.state.jobs.cores()),
     });
     html! {
         <section class="hunt" data-running={is_running.to_string()}>
             <div class="hunt-form">
                 <label>{ texts::GUARANTEE }
-                    <select data-control="hunt-promise" onchange={handle.enter(|lab, _, name| lab.fault_search.choose_guarantee(&mut lab.workspace.out, name))}>
+                    <select data-control="hunt-promise" onchange={handle.enter(|lab, _, name| lab.check.fault_search.choose_guarantee(&mut lab.workspace.out, name))}>
                         { options(guarantees.map(|checker| (checker.name, checker.title)), guarantee) }
                     </select></label>
                 <label>{ texts::FAULTS_TO_TRY }
-                    <select data-control="hunt-means" onchange={handle.enter(|lab, _, name| lab.fault_search.choose_faults(&mut lab.workspace.out, name))}>{ options(fault_sets(), fault_search.means()) }</select></label>
+                    <select data-control="hunt-means" onchange={handle.enter(|lab, _, name| lab.check.fault_search.choose_faults(&mut lab.workspace.out, name))}>{ options(fault_sets(), fault_search.means()) }</select></label>
                 <button type="button" class={search.is_none().then_some("primary")} data-control={control} onclick={start_or_stop}>{ label }</button>
             </div>
             <div>
@@ -79,7 +80,7 @@ fn FaultSearchPanel(HandleProps { handle }: &HandleProps) -> Html {
                     <p>{ meaning }{ " " }{ for term.map(|(_, term)| word(term, texts::GLOSSARY)) }</p>
                 }
                 if fault_search.can_return_to_own_run(&lab.workspace) {
-                    <p>{ press("hunt-back", texts::BACK_TO_OWN_RUN, handle.to(To::A).press(|lab, _| lab.fault_search.return_to_own_run(&mut lab.workspace))) }</p>
+                    <p>{ press("hunt-back", texts::BACK_TO_OWN_RUN, handle.to(To::A).press(|lab, _| lab.check.fault_search.return_to_own_run(&mut lab.workspace))) }</p>
                 } else if !fault_search.shows_failure(run) {
                     <p data-control="hunt-own">{ attempt }</p>
                 }
@@ -101,10 +102,10 @@ fn progress(search: &Search) -> Html {
 fn result(lab: &Lab, search: &Search, answer: &SearchResult, handle: &Handle) -> Html {
     let step = |(at, words): &(u64, String)| html! { <li><span class="mono">{ units::playhead(Time(*at)) }</span>{ " " }{ capitalised(words) }</li> };
     let primary = |control: &'static str, label: &'static str, onclick: Press| html! { <button type="button" class="primary" data-control={control} {onclick}>{ label }</button> };
-    let harder = lab.fault_search.harder_faults().map(|(faults, label)| {
+    let harder = lab.check.fault_search.harder_faults().map(|(faults, label)| {
         let search_again = handle.press(move |lab, side| {
-            lab.fault_search.choose_faults(&mut lab.workspace.out, faults.to_owned());
-            lab.fault_search.start(&mut lab.workspace, side, lab.jobs.cores());
+            lab.check.fault_search.choose_faults(&mut lab.workspace.out, faults.to_owned());
+            lab.check.fault_search.start(&mut lab.workspace, side, lab.state.jobs.cores());
         });
         primary("hunt-harder", label, search_again)
     });
@@ -121,7 +122,7 @@ fn result(lab: &Lab, search: &Search, answer: &SearchResult, handle: &Handle) ->
             <p class="buttons">
                 if answer.found.is_some() {
                     { primary("hunt-open", texts::REPLAY, handle.to(To::A).press(|lab, _| lab.replay_failure())) }
-                    { link("hunt-link", texts::COPY_LINK, handle.press(|lab, _| lab.fault_search.copy_failure(&lab.workspace.page, &mut lab.workspace.out))) }
+                    { link("hunt-link", texts::COPY_LINK, handle.press(|lab, _| lab.check.fault_search.copy_failure(&lab.workspace.page, &mut lab.workspace.out))) }
                 } else {
                     { harder }
                     { for search.weaker_mode_label().map(|label| press("hunt-weaker", label, handle.press(|lab, side| lab.search_weaker_mode(side)))) }

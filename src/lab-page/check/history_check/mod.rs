@@ -23,7 +23,7 @@ use crate::state::widgets::terms::linked;
 pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
     let over = use_state_eq(|| false);
     let lab = handle.read();
-    let history = &lab.history;
+    let history = &lab.check.history;
     let set_over = over.setter();
     let dropped = handle.listen(move |handle, event: DragEvent| {
         event.prevent_default();
@@ -46,7 +46,7 @@ pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
             <p class="buttons">
                 { several_files("history-file", texts::CHOOSE_A_FILE, chosen) }
                 <span>{ texts::OR_DROP_ONE }</span>
-                { link("history-example", texts::SHOW_AN_EXAMPLE, handle.press(|lab, _| lab.history.show_example(&mut lab.workspace.out))) }
+                { link("history-example", texts::SHOW_AN_EXAMPLE, handle.press(|lab, _| lab.check.history.show_example(&mut lab.workspace.out))) }
             </p>
             <details class="small" data-control="history-forms">
                 <summary>{ texts::WHICH_FILES }</summary>
@@ -66,15 +66,19 @@ pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
 fn read_files(handle: &Handle, files: Vec<File>) {
     let names = files.iter().map(File::name).collect::<Vec<_>>().join(" ");
     let bytes = files.iter().map(|file| file.size()).sum();
-    if !files.is_empty() && handle.look(|lab, _| lab.history.accepts_file(&names, bytes)) {
-        read_all(files, handle.on(|lab, _, files| lab.history.open_files(&mut lab.workspace.out, files)));
+    if !files.is_empty() && handle.look(|lab, _| lab.check.history.accepts_file(&names, bytes)) {
+        read_all(
+            files,
+            handle.on(|lab, _, files| lab.check.history.open_files(&mut lab.workspace.out, files)),
+        );
     }
 }
 
 /// Asks what each column of a table means. Recognised columns are preselected.
 fn columns(unclear: &AmbiguousTable, handle: &Handle) -> Html {
     let field = |(at, sought): (usize, &ColumnChoice)| {
-        let choose = handle.enter(move |lab, _, place| lab.history.choose_column(at, place.parse().ok()));
+        let choose =
+            handle.enter(move |lab, _, place| lab.check.history.choose_column(at, place.parse().ok()));
         let nothing = if sought.is_needed { texts::CHOOSE_A_COLUMN } else { texts::NO_COLUMN };
         let names = unclear.offered.iter().enumerate().map(|(place, name)| (place.to_string(), name.clone()));
         let chosen = sought.place.map(|place| place.to_string()).unwrap_or_default();
@@ -88,13 +92,13 @@ fn columns(unclear: &AmbiguousTable, handle: &Handle) -> Html {
         <section data-control="history-columns">
             <h2>{ texts::which_columns(&unclear.name) }</h2>
             { for unclear.sought.iter().enumerate().map(field) }
-            <p><button type="button" data-control="history-judge" disabled={unclear.chosen().is_none()} onclick={handle.press(|lab, _| lab.history.check_table(&mut lab.workspace.out))}>{ texts::CHECK }</button></p>
+            <p><button type="button" data-control="history-judge" disabled={unclear.chosen().is_none()} onclick={handle.press(|lab, _| lab.check.history.check_table(&mut lab.workspace.out))}>{ texts::CHECK }</button></p>
         </section>
     }
 }
 
 fn report(opened: &CheckedHistory, history: &History, handle: &Handle) -> Html {
-    let choose = handle.enter(|lab, _, key| lab.history.choose_key(key));
+    let choose = handle.enter(|lab, _, key| lab.check.history.choose_key(key));
     let mut keys: Vec<&String> = opened.drawn.iter().map(|drawn| &drawn.key).collect();
     keys.put_in_order();
     keys.dedup();
@@ -148,7 +152,7 @@ fn verdict(verdict: &CheckerResult, opened: &CheckedHistory, history: &History, 
     // A caveat on a model that holds must not wait for a click.
     let is_open = chosen || verdict.kind == VerdictKind::Holds && !verdict.sentence.is_empty();
     let toggle = handle.press(move |lab, _| {
-        lab.history.choose_model(if chosen { String::new() } else { name.clone() });
+        lab.check.history.choose_model(if chosen { String::new() } else { name.clone() });
     });
     html! {
         <li class={classes!("lamp", state)} data-verdict={verdict.name.clone()} data-state={state}>

@@ -17,14 +17,14 @@ pub(super) fn form(history: &History, handle: &Handle) -> Html {
         html! { <label><span>{ words }{ " " }<code translate="no">{ format!("--{flag}") }</code></span>{ control }</label> }
     };
     let text = |flag: &str, words, value: &String, placeholder: &'static str, field: Field| {
-        let oninput = handle.enter(move |lab, _, value| *field(&mut lab.history.options) = value);
+        let oninput = handle.enter(move |lab, _, value| *field(&mut lab.check.history.options) = value);
         let input = html! {
             <input type="text" autocapitalize="none" spellcheck="false" value={value.clone()} {placeholder} data-control={control_of(flag)} {oninput} />
         };
         label(flag, words, input)
     };
     let list = |flag: &str, words, value: &String, choices: &[&'static str], field: Field| {
-        let onchange = handle.enter(move |lab, _, value| *field(&mut lab.history.options) = value);
+        let onchange = handle.enter(move |lab, _, value| *field(&mut lab.check.history.options) = value);
         let choices = [("", texts::NOT_SET)].into_iter().chain(choices.iter().map(|name| (*name, *name)));
         label(
             flag,
@@ -33,7 +33,7 @@ pub(super) fn form(history: &History, handle: &Handle) -> Html {
         )
     };
     let units: Vec<_> = TimeUnit::ALL.iter().map(|unit| unit.name()).collect();
-    let check = handle.on(|lab, _, ()| lab.history.check(&mut lab.workspace.out));
+    let check = handle.on(|lab, _, ()| lab.check.history.check(&mut lab.workspace.out));
     let onsubmit = check.reform(|event: SubmitEvent| event.prevent_default());
     let toggle = if history.shows_options() { texts::FEWER_OPTIONS } else { texts::MORE_OPTIONS };
     html! {
@@ -48,7 +48,7 @@ pub(super) fn form(history: &History, handle: &Handle) -> Html {
             }
             <p class="buttons">
                 if history.has_files() { <button type="submit" data-control="history-again">{ texts::CHECK_AGAIN }</button> }
-                { link("history-options", toggle, handle.press(|lab, _| lab.history.toggle_options())) }
+                { link("history-options", toggle, handle.press(|lab, _| lab.check.history.toggle_options())) }
             </p>
         </form>
     }

@@ -9,7 +9,7 @@ use crate::shell::tests::{TestWorkers, page, picture, values};
 #[test]
 fn a_history_is_read_checked_and_drawn() {
     let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
-    workers.take(lab.dispatch(To::A, &|lab, _| lab.history.show_example(&mut lab.workspace.out)));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.check.history.show_example(&mut lab.workspace.out)));
     let (mut lab, html) = picture(lab, "history");
     assert!(html.contains("Checking example.jsonl"));
     workers.all(&mut lab);
@@ -32,12 +32,12 @@ fn a_history_is_read_checked_and_drawn() {
     }
     assert!(html.contains(">x: old</text>"), "a short bar has a short text");
     assert!(html.contains("<option value=\"x\">") && html.contains("<option value=\"y\">"));
-    lab.history.choose_key("y".to_owned());
+    lab.check.history.choose_key("y".to_owned());
     let (mut lab, html) = picture(lab, "history");
     assert_eq!(values(html.split_once("aria-label=\"Operations\"").unwrap().1, "data-lit").len(), 2);
     // An invalid file is explained, and the previous file's results go away.
     workers.take(lab.dispatch(To::A, &|lab, _| {
-        lab.history.open_file(&mut lab.workspace.out, "wrong.txt", Ok("hello".to_owned()));
+        lab.check.history.open_file(&mut lab.workspace.out, "wrong.txt", Ok("hello".to_owned()));
     }));
     workers.all(&mut lab);
     let html = picture(lab, "history").1;
@@ -71,7 +71,7 @@ fn a_table_with_unknown_columns_asks_which_is_which() {
     let table = "who,from,until,op,key,value\nada,1,2,write,x,3\nbo,3,4,read,x,4\n";
     let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
     workers.take(lab.dispatch(To::A, &|lab, _| {
-        lab.history.open_file(&mut lab.workspace.out, "shop.csv", Ok(table.to_owned()));
+        lab.check.history.open_file(&mut lab.workspace.out, "shop.csv", Ok(table.to_owned()));
     }));
     workers.all(&mut lab);
     let (mut lab, html) = picture(lab, "history");
@@ -87,15 +87,15 @@ fn a_table_with_unknown_columns_asks_which_is_which() {
     assert_eq!(chosen(&html, "op"), "op");
     assert_eq!(chosen(&html, "client"), "choose a column");
     assert_eq!(chosen(&html, "found"), "no column");
-    let asked = lab.history.unclear().expect("it is asked");
+    let asked = lab.check.history.unclear().expect("it is asked");
     assert_eq!(asked.chosen(), None);
     let places = [("client", 0), ("start", 1), ("end", 2)].map(|(name, column)| {
         (asked.sought.iter().position(|sought| sought.name == name).expect("it is sought"), column)
     });
     for (place, column) in places {
-        lab.history.choose_column(place, Some(column));
+        lab.check.history.choose_column(place, Some(column));
     }
-    workers.take(lab.dispatch(To::A, &|lab, _| lab.history.check_table(&mut lab.workspace.out)));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.check.history.check_table(&mut lab.workspace.out)));
     workers.all(&mut lab);
     let html = picture(lab, "history").1;
     assert_eq!(values(&html, "data-state")[0], "broken");
@@ -105,8 +105,8 @@ fn a_table_with_unknown_columns_asks_which_is_which() {
 #[test]
 fn a_file_that_is_too_large_is_sent_to_the_command_line() {
     let mut lab = page("#/history");
-    assert!(lab.history.accepts_file("small.edn", FILE_BYTES as f64));
-    assert!(!lab.history.accepts_file("long.edn", FILE_BYTES as f64 + 1.0));
+    assert!(lab.check.history.accepts_file("small.edn", FILE_BYTES as f64));
+    assert!(!lab.check.history.accepts_file("long.edn", FILE_BYTES as f64 + 1.0));
     let html = picture(lab, "history").1;
     assert!(html.contains("Use the command line: netsplit check long.edn"), "{html}");
 }
@@ -114,7 +114,7 @@ fn a_file_that_is_too_large_is_sent_to_the_command_line() {
 fn dropped(name: &str, text: &str) -> String {
     let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
     workers.take(lab.dispatch(To::A, &|lab, _| {
-        lab.history.open_file(&mut lab.workspace.out, name, Ok(text.to_owned()));
+        lab.check.history.open_file(&mut lab.workspace.out, name, Ok(text.to_owned()));
     }));
     workers.all(&mut lab);
     picture(lab, "history").1
@@ -158,13 +158,13 @@ fn several_files_are_one_history_and_an_ambiguous_field_is_asked_for() {
     .map(|(name, text)| (name.to_owned(), text.to_owned()));
     let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
     workers.take(lab.dispatch(To::A, &|lab, _| {
-        lab.history.open_files(&mut lab.workspace.out, Ok(files.to_vec()));
+        lab.check.history.open_files(&mut lab.workspace.out, Ok(files.to_vec()));
     }));
     workers.all(&mut lab);
     let (mut lab, html) = picture(lab, "history");
     assert!(html.contains("Client (one of `client`, `thread`)"), "{html}");
-    lab.history.choose_column(0, Some(0));
-    workers.take(lab.dispatch(To::A, &|lab, _| lab.history.check_table(&mut lab.workspace.out)));
+    lab.check.history.choose_column(0, Some(0));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.check.history.check_table(&mut lab.workspace.out)));
     workers.all(&mut lab);
     let html = picture(lab, "history").1;
     assert!(html.contains("a.json, b.json") && html.contains("2 operations by 2 sessions"), "{html}");
@@ -175,12 +175,12 @@ fn several_files_are_one_history_and_an_ambiguous_field_is_asked_for() {
 fn with_options(text: &str, change: fn(&mut Options)) -> [String; 2] {
     let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
     workers.take(lab.dispatch(To::A, &|lab, _| {
-        lab.history.open_file(&mut lab.workspace.out, "a.csv", Ok(text.to_owned()));
+        lab.check.history.open_file(&mut lab.workspace.out, "a.csv", Ok(text.to_owned()));
     }));
     workers.all(&mut lab);
     let (mut lab, before) = picture(lab, "history");
-    change(&mut lab.history.options);
-    workers.take(lab.dispatch(To::A, &|lab, _| lab.history.check(&mut lab.workspace.out)));
+    change(&mut lab.check.history.options);
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.check.history.check(&mut lab.workspace.out)));
     workers.all(&mut lab);
     [before, picture(lab, "history").1]
 }
@@ -246,24 +246,24 @@ fn a_duration_can_be_chosen_and_the_next_history_forgets_the_columns() {
     let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
     let mut open = |lab: &mut netsplit_lab::shell::Lab, name: &str, text: &str| {
         workers.take(lab.dispatch(To::A, &|lab, _| {
-            lab.history.open_file(&mut lab.workspace.out, name, Ok(text.to_owned()));
+            lab.check.history.open_file(&mut lab.workspace.out, name, Ok(text.to_owned()));
         }));
         workers.all(lab);
     };
     let table = "client,start,waited_for,op,value\na,1,9,write,5\nb,3,1,read,\n";
-    lab.history.options.columns = "phase=none".to_owned();
+    lab.check.history.options.columns = "phase=none".to_owned();
     open(&mut lab, "a.csv", table);
-    let sought = &lab.history.unclear().expect("the end is missing").sought;
+    let sought = &lab.check.history.unclear().expect("the end is missing").sought;
     let duration = sought.iter().position(|one| one.name == "duration").expect("it is offered");
-    lab.history.choose_column(duration, Some(2));
-    lab.dispatch(To::A, &|lab, _| lab.history.check_table(&mut lab.workspace.out));
-    let columns = &lab.history.options.columns;
+    lab.check.history.choose_column(duration, Some(2));
+    lab.dispatch(To::A, &|lab, _| lab.check.history.check_table(&mut lab.workspace.out));
+    let columns = &lab.check.history.options.columns;
     assert!(columns.contains("duration=waited_for") && columns.ends_with("phase=none"), "{columns}");
     open(&mut lab, "a.csv", table);
-    assert_eq!(lab.history.opened().expect("the same file keeps its options").operations, 2);
+    assert_eq!(lab.check.history.opened().expect("the same file keeps its options").operations, 2);
     open(&mut lab, "b.csv", "client,start,end,op,value\na,1,2,write,5\n");
-    assert_eq!(lab.history.opened().map(|opened| opened.name.as_str()), Some("b.csv"));
-    assert_eq!(lab.history.options.columns, "");
+    assert_eq!(lab.check.history.opened().map(|opened| opened.name.as_str()), Some("b.csv"));
+    assert_eq!(lab.check.history.options.columns, "");
 }
 
 #[test]

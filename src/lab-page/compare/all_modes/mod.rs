@@ -18,25 +18,27 @@ pub(crate) const PANEL: PanelView = PanelView {
 #[component]
 fn AllModesPanel(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
-    let (table, current) = (lab.all_modes.table(), lab.all_modes.current_rows(&lab.workspace));
-    let is_done = lab.all_modes.is_complete(&lab.workspace);
-    let [headline, evidence] = match lab.all_modes.problem() {
+    let (table, current) =
+        (lab.compare.all_modes.table(), lab.compare.all_modes.current_rows(&lab.workspace));
+    let is_done = lab.compare.all_modes.is_complete(&lab.workspace);
+    let [headline, evidence] = match lab.compare.all_modes.problem() {
         None if is_done => table.summary().unwrap_or_default(),
         problem => [String::new(), problem.unwrap_or(texts::REPLAYING).to_owned()],
     };
     let save = |format: &'static str| {
-        let save = handle.press(move |lab, side| lab.all_modes.save(&mut lab.workspace, side, format));
+        let save =
+            handle.press(move |lab, side| lab.compare.all_modes.save(&mut lab.workspace, side, format));
         link(format!("modes-{format}"), texts::save(format.to_uppercase()), save)
     };
-    let shows_all = lab.all_modes.shows_all_columns;
+    let shows_all = lab.compare.all_modes.shows_all_columns;
     let other_columns = if shows_all { texts::SHOW_MAIN_COLUMNS } else { texts::SHOW_ALL_COLUMNS };
     html! {
         <div class={classes!("modes", if shows_all { "all-columns" } else { "main-columns" })} data-updating={(!is_done).to_string()}>
-            { press("modes-columns", other_columns, handle.press(|lab, _| lab.all_modes.shows_all_columns ^= true)) }
+            { press("modes-columns", other_columns, handle.press(|lab, _| lab.compare.all_modes.shows_all_columns ^= true)) }
             <div class="modes-halves">{ for [0, 1].map(|index| half(lab, index, current, handle)) }</div>
             <p class="modes-summary" role="status"><b>{ headline }</b>{ " " }<span>{ evidence }</span></p>
-            if lab.all_modes.problem().is_some() { { press("modes-retry", TRY_AGAIN, handle.press(|lab, _| lab.all_modes.retry())) } }
-            <p class="modes-notes">if shows_all { { Table::LEGEND }{ " " } }{ lab.all_modes.notes() }</p>
+            if lab.compare.all_modes.problem().is_some() { { press("modes-retry", TRY_AGAIN, handle.press(|lab, _| lab.compare.all_modes.retry())) } }
+            <p class="modes-notes">if shows_all { { Table::LEGEND }{ " " } }{ lab.compare.all_modes.notes() }</p>
             <div class="modes-more">
                 <details><summary>{ texts::METHOD }</summary>if !shows_all { <p>{ Table::LEGEND }</p> }<p>{ Table::METHOD }</p></details>
                 if is_done { { for ["png", "svg", "csv"].map(save) } }
@@ -47,17 +49,17 @@ fn AllModesPanel(HandleProps { handle }: &HandleProps) -> Html {
 
 /// `current` is the number of rows that are up to date.
 fn half(lab: &Lab, half: usize, current: usize, handle: &Handle) -> Html {
-    let (table, is_slide) = (lab.all_modes.table(), !lab.page().has_tools());
+    let (table, is_slide) = (lab.compare.all_modes.table(), !lab.page().has_tools());
     let chosen = replication_modes::current(&lab.shown_run().session).map(|mode| mode.id);
-    let columns = lab.all_modes.columns(half);
+    let columns = lab.compare.all_modes.columns(half);
     let heading = |[title, unit]: [&'static str; 2]| html! { <th scope="col"><span>{ texts::hyphenated(title) }</span>{ " " }<small>{ unit }</small></th> };
     let cell = |run: &Measured, column: Column, is_outdated: bool| {
         let (tile, code) = (table.tile(run, column), run.link.clone());
-        let strength = format!("--strength: {:.3}", lab.all_modes.strength(run, column));
+        let strength = format!("--strength: {:.3}", lab.compare.all_modes.strength(run, column));
         // The cells of a row open the same run, so one tab stop is enough.
         let mut cell = html! {
             <td data-column={column.id()} data-cost={tile.cost} data-shade={tile.shade.to_string()}>
-                <button type="button" title={texts::OPEN_RUN} disabled={is_slide || is_outdated} tabindex={(column != columns[0]).then_some("-1")} data-remark={lab.all_modes.remark(run, column)}
+                <button type="button" title={texts::OPEN_RUN} disabled={is_slide || is_outdated} tabindex={(column != columns[0]).then_some("-1")} data-remark={lab.compare.all_modes.remark(run, column)}
                     onclick={handle.press(move |lab, side| open_cell(&mut lab.workspace, side, &code, column.measured_at()))}>{ tile.text }</button>
             </td>
         };
@@ -91,12 +93,12 @@ fn half(lab: &Lab, half: usize, current: usize, handle: &Handle) -> Html {
         }
     };
     let other_fault =
-        if lab.all_modes.cuts_off_leader { texts::USE_OWN_FAULTS } else { texts::CUT_OFF_LEADER };
+        if lab.compare.all_modes.cuts_off_leader { texts::USE_OWN_FAULTS } else { texts::CUT_OFF_LEADER };
     html! {
         <table data-half={["healthy", "faulty"][half]}>
             <caption>
                 <b>{ table.halves[half].clone() }</b>{ " " }
-                if half == 1 && table.has_own_faults { { link("modes-fault", other_fault, handle.press(|lab, _| lab.all_modes.cuts_off_leader ^= true)) } }
+                if half == 1 && table.has_own_faults { { link("modes-fault", other_fault, handle.press(|lab, _| lab.compare.all_modes.cuts_off_leader ^= true)) } }
             </caption>
             <thead><tr>{ heading([texts::MODE, if is_slide || half == 1 { "" } else { texts::CHOOSE }]) }{ for columns.iter().map(|column| heading(column.heading())) }</tr></thead>
             <tbody>{ for modes().enumerate().map(row) }</tbody>

@@ -10,7 +10,8 @@ use crate::state::widgets::prelude::*;
 
 pub(crate) fn slider(handle: &Handle) -> Html {
     let lab = handle.read();
-    let Some(Slider { title, help, position, last_position, value, unit }) = lab.pin.slider(&lab.workspace)
+    let Some(Slider { title, help, position, last_position, value, unit }) =
+        lab.compare.pin.slider(&lab.workspace)
     else {
         return Html::default();
     };
@@ -20,15 +21,15 @@ pub(crate) fn slider(handle: &Handle) -> Html {
             { typed(html! {
                 <input type="range" id="pinned" data-control="pinned" min="0" max={last_position.to_string()}
                     value={position.to_string()} aria-valuetext={format!("{value} {unit}").trim_end().to_owned()}
-                    oninput={handle.enter(|lab, _, position| lab.pin.drag(&position))}
+                    oninput={handle.enter(|lab, _, position| lab.compare.pin.drag(&position))}
                     onchange={handle.enter(|lab, _, position| lab.move_pin(&position))}
-                    onblur={handle.enter(|lab, _, _| lab.pin.drag(""))} />
+                    onblur={handle.enter(|lab, _, _| lab.compare.pin.drag(""))} />
             }) }
             <span class="pinned-value" aria-hidden="true"><b translate="no">{ value }</b>{ " " }{ unit }</span>
             // An embed or a slide has no Settings to pin it again.
             if lab.page().has_tools() {
                 <button type="button" class="text map-link" data-control="unpin"
-                    onclick={handle.press(|lab, _| lab.pin.unpin(&mut lab.workspace))}>{ texts::UNPIN }</button>
+                    onclick={handle.press(|lab, _| lab.compare.pin.unpin(&mut lab.workspace))}>{ texts::UNPIN }</button>
             }
         </>
     }
@@ -37,9 +38,9 @@ pub(crate) fn slider(handle: &Handle) -> Html {
 /// Empty unless this is the setting that was last changed or focused.
 pub(crate) fn button(lab: &Lab, name: &str, handle: &Handle) -> Html {
     html! {
-        if lab.pin.is_offered(&lab.workspace, name) {
+        if lab.compare.pin.is_offered(&lab.workspace, name) {
             <button type="button" class="pill pin" data-control="pin" title={texts::PIN_HELP}
-                onclick={handle.press(|lab, _| lab.pin.pin(&mut lab.workspace))}>{ texts::PIN }</button>
+                onclick={handle.press(|lab, _| lab.compare.pin.pin(&mut lab.workspace))}>{ texts::PIN }</button>
         }
     }
 }
@@ -50,7 +51,7 @@ pub(crate) fn touch<E: AsRef<Event> + 'static>(handle: &Handle) -> Callback<E> {
         let row = event.as_ref().target_dyn_into::<Element>().and_then(|on| on.closest(".control").ok()?);
         let name = row.and_then(|row| row.query_selector("input").ok()??.get_attribute("data-control"));
         if let Some(name) = name {
-            handle.act(move |lab, side| lab.pin.touch(&lab.workspace.runs[side], &name));
+            handle.act(move |lab, side| lab.compare.pin.touch(&lab.workspace.runs[side], &name));
         }
     })
 }

@@ -21,7 +21,7 @@ pub(crate) fn ComparePanel(HandleProps { handle }: &HandleProps) -> Html {
     let Some(titles) = lab.side_titles() else {
         return html! { <p class="nothing">{ texts::NO_SECOND_RUN }</p> };
     };
-    let table = side_by_side::table(&mut lab.workspace.runs, lab.percentiles.quantity());
+    let table = side_by_side::table(&mut lab.workspace.runs, lab.inspect.percentiles.quantity());
 
     let [latency, spread] = &table.charts;
     // Two protocols differ in every setting.
@@ -45,7 +45,7 @@ pub(crate) fn ComparePanel(HandleProps { handle }: &HandleProps) -> Html {
                 { check_rows(&table.results) }
                 { metric_rows(&table) }
                 <ChartView figure={Rc::new(latency.clone())} />
-                <label class="chart-choice">{ texts::SHOWN }{ spread_choice("compare-spread", lab.percentiles.quantity(), handle) }</label>
+                <label class="chart-choice">{ texts::SHOWN }{ spread_choice("compare-spread", lab.inspect.percentiles.quantity(), handle) }</label>
                 <ChartView figure={Rc::new(spread.clone())} />
             </details>
         </div>

@@ -21,9 +21,9 @@ const CHART_HEIGHT: f64 = 170.0;
 
 #[component]
 fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
-    handle.look(|lab, side| lab.sweep.fit(&lab.workspace.runs[side].session));
+    handle.look(|lab, side| lab.compare.sweep.fit(&lab.workspace.runs[side].session));
     let lab = handle.read();
-    let form = &lab.sweep;
+    let form = &lab.compare.sweep;
     let runs = form.runs();
     let (done, of, running) =
         runs.map_or((0, 0, false), |runs| (runs.results.done(), runs.sweep.jobs(), runs.busy > 0));
@@ -62,11 +62,11 @@ fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
                 { text(handle, "sweep-filter", texts::FIND_METRIC, form.filter(), &found) }
                 <p class="buttons">
                     if running {
-                        { press("sweep-stop", texts::STOP, handle.press(|lab, _| lab.sweep.stop(&mut lab.workspace.out))) }
+                        { press("sweep-stop", texts::STOP, handle.press(|lab, _| lab.compare.sweep.stop(&mut lab.workspace.out))) }
                     } else {
                         <button type="submit" class="primary" data-control="sweep-run">{ texts::RUN_SWEEP }</button>
                     }
-                    if form.preset().is_some() { { link("sweep-own", texts::LEAVE_PRESET, handle.press(|lab, _| lab.sweep.leave_preset())) } }
+                    if form.preset().is_some() { { link("sweep-own", texts::LEAVE_PRESET, handle.press(|lab, _| lab.compare.sweep.leave_preset())) } }
                 </p>
                 { select(handle, "sweep-second", texts::SECOND_PARAMETER, &second_knobs, form.second()) }
                 if !form.second().is_empty() {
@@ -85,12 +85,12 @@ fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
 }
 
 fn start(lab: &mut Lab, side: Side) {
-    let (cores, now_ms) = (lab.jobs.cores(), lab.workspace.clock.clock_ms);
-    lab.sweep.start(&lab.workspace.runs[side], cores, now_ms, &mut lab.workspace.out);
+    let (cores, now_ms) = (lab.state.jobs.cores(), lab.workspace.clock.clock_ms);
+    lab.compare.sweep.start(&lab.workspace.runs[side], cores, now_ms, &mut lab.workspace.out);
 }
 
 fn start_preset(lab: &mut Lab, side: Side, preset: &'static Preset) {
-    lab.sweep.choose_preset(&lab.workspace.runs[side], preset);
+    lab.compare.sweep.choose_preset(&lab.workspace.runs[side], preset);
     start(lab, side);
 }
 
@@ -98,7 +98,7 @@ fn capacity_offer(handle: &Handle, remark: &'static str, is_sharded: bool) -> Ht
     let button = |id: &'static str, label: &'static str| {
         let preset = presets::ALL.iter().find(|preset| preset.id == id)?;
         let onclick = handle.press(move |lab, side| {
-            lab.sweep.set_capacity(&lab.workspace.runs[side], preset);
+            lab.compare.sweep.set_capacity(&lab.workspace.runs[side], preset);
             start(lab, side);
         });
         Some(press(format!("sweep-capacity-{id}"), label, onclick))
@@ -143,7 +143,7 @@ fn runs(handle: &Handle, form: &ParameterSweep, runs: &SweepRuns) -> Html {
             <p class="sweep-progress">
                 if runs.busy > 0 { <progress max={of.to_string()} value={done.to_string()} aria-label={texts::RUNS_DONE}></progress> }
                 <span class="small" data-control="sweep-status">{ status }</span>
-                if done > 0 && runs.busy == 0 { { link("sweep-csv", texts::SAVE_ALL_METRICS, handle.press(|lab, _| lab.sweep.save(&mut lab.workspace.out))) } }
+                if done > 0 && runs.busy == 0 { { link("sweep-csv", texts::SAVE_ALL_METRICS, handle.press(|lab, _| lab.compare.sweep.save(&mut lab.workspace.out))) } }
             </p>
             if unplayed > 0 { <p class="small">{ texts::unplayed_steps(units::count(unplayed as u64, "step")) }</p> }
             { for (0..runs.sweep.cells()).filter_map(|cell| stopped_runs(runs, cell)) }
@@ -170,7 +170,7 @@ fn violations(handle: &Handle, runs: &SweepRuns) -> Html {
     let row = |cell| {
         let (job, verdict) = runs.results.broke(cell)?;
         let verdict = netsplit_checkers::title(verdict).unwrap_or(verdict).to_owned();
-        let open = handle.press(move |lab, _| lab.sweep.open_job(&mut lab.workspace, job));
+        let open = handle.press(move |lab, _| lab.compare.sweep.open_job(&mut lab.workspace, job));
         let seed = texts::open_seed(runs.sweep.scenario_of_job(job).seed);
         Some(html! {
             <tr key={cell}><td>{ runs.sweep.words(cell) }</td><td>{ verdict }</td>
@@ -203,7 +203,7 @@ fn plot(form: &ParameterSweep, runs: &SweepRuns) -> Option<Plot> {
 fn select(handle: &Handle, name: &'static str, label: &'static str, of: &[Choice], chosen: &str) -> Html {
     html! {
         <label class="field"><span>{ label }</span>
-            <select data-control={name} onchange={handle.enter(move |lab, side, text| lab.sweep.fill(&lab.workspace.runs[side], name, text))}>
+            <select data-control={name} onchange={handle.enter(move |lab, side, text| lab.compare.sweep.fill(&lab.workspace.runs[side], name, text))}>
                 { options_with_more(of, chosen) }
             </select>
         </label>
@@ -212,7 +212,8 @@ fn select(handle: &Handle, name: &'static str, label: &'static str, of: &[Choice
 
 fn text(handle: &Handle, name: &'static str, label: &'static str, value: &str, help: &str) -> Html {
     // Update on every keystroke, or the next render would restore the old text.
-    let oninput = handle.enter(move |lab, side, text| lab.sweep.fill(&lab.workspace.runs[side], name, text));
+    let oninput =
+        handle.enter(move |lab, side, text| lab.compare.sweep.fill(&lab.workspace.runs[side], name, text));
     html! {
         <label class="field"><span>{ label }</span>
             <input type="text" data-control={name} value={value.to_owned()} title={help.to_owned()} autocomplete="off" {oninput} />

@@ -19,12 +19,12 @@ use crate::shell::tests::{TestWorkers, fresh, open_text, picture, settle};
 /// Fills in fields, given by their names without the `sweep-` prefix.
 fn fill(lab: &mut Lab, fields: &[(&str, &str)]) {
     for (field, text) in fields {
-        lab.sweep.fill(&lab.workspace.runs[Side::A], &format!("sweep-{field}"), (*text).to_owned());
+        lab.compare.sweep.fill(&lab.workspace.runs[Side::A], &format!("sweep-{field}"), (*text).to_owned());
     }
 }
 
 fn done(lab: &Lab) -> usize {
-    lab.sweep.runs().map_or(0, |runs| runs.results.done())
+    lab.compare.sweep.runs().map_or(0, |runs| runs.results.done())
 }
 
 fn list<'a>(html: &'a str, name: &str) -> &'a str {
@@ -42,7 +42,7 @@ fn rare_parameters_are_under_more_and_rare_metrics_need_the_filter() {
         fill(&mut lab, &[("filter", filter)]);
         (lab, html) = picture(lab, "runs");
         assert_eq!(list(&html, "sweep-measure").matches("<option").count(), count, "{filter}");
-        assert_eq!(lab.sweep.measure(), "write.p9999_ms");
+        assert_eq!(lab.compare.sweep.measure(), "write.p9999_ms");
     }
 }
 
@@ -50,7 +50,7 @@ fn rare_parameters_are_under_more_and_rare_metrics_need_the_filter() {
 fn many_runs_fill_a_chart() {
     let mut workers = TestWorkers::default();
     let (mut lab, html) = picture(fresh(), "runs");
-    assert!(!lab.sweep.knobs().is_empty() && !lab.sweep.values().is_empty());
+    assert!(!lab.compare.sweep.knobs().is_empty() && !lab.compare.sweep.values().is_empty());
     assert!(html.contains("data-of=\"0\"") && !html.contains("data-chart"));
     fill(
         &mut lab,
@@ -69,7 +69,7 @@ fn many_runs_fill_a_chart() {
     workers.all(&mut lab);
     let (mut lab, html) = picture(lab, "runs");
     assert!(html.contains("data-running=\"false\" data-done=\"12\""));
-    let of = |lab: &Lab| plot(&lab.sweep, lab.sweep.runs()?);
+    let of = |lab: &Lab| plot(&lab.compare.sweep, lab.compare.sweep.runs()?);
     let drawn = of(&lab).expect("there is a chart");
     assert_eq!((drawn.taken, drawn.of), (6, 6));
     let of_form = |wanted: fn(&Form) -> bool| {
@@ -82,7 +82,7 @@ fn many_runs_fill_a_chart() {
     let intervals = of_form(|form| *form == Form::Intervals);
     assert_eq!(intervals.iter().map(Vec::len).sum::<usize>(), 12, "every mean has its interval");
     assert_eq!(of_form(|form| *form == Form::Line)[0].len(), 3, "the light floor is under it");
-    workers.take(lab.dispatch(To::Shown, &|lab, _| lab.sweep.save(&mut lab.workspace.out)));
+    workers.take(lab.dispatch(To::Shown, &|lab, _| lab.compare.sweep.save(&mut lab.workspace.out)));
     assert!(workers.saved[0].0.ends_with(".csv") && workers.saved[0].1.starts_with("acks,base_ms,measure,"));
     // Another metric needs no new runs, unless it was not measured.
     fill(&mut lab, &[("measure", "availability_by_time")]);
@@ -98,14 +98,17 @@ fn a_preset_draws_its_chart_and_names_its_protocol() {
     let mut workers = TestWorkers::default();
     let (mut lab, html) = picture(fresh(), "runs");
     assert!(
-        html.contains("Write latency by W") && !html.contains("sweep-note") && lab.sweep.find("w").is_none()
+        html.contains("Write latency by W")
+            && !html.contains("sweep-note")
+            && lab.compare.sweep.find("w").is_none()
     );
     workers.take(lab.dispatch(To::Shown, &|lab, side| start_preset(lab, side, &presets::ALL[0])));
     workers.all(&mut lab);
     let (lab, html) = picture(lab, "runs");
     assert!(html.contains("data-control=\"sweep-preset-w\" aria-pressed=\"true\""), "{html}");
     assert!(html.contains("Uses leaderless quorums") && html.contains("data-chart=\"runs\""));
-    let drawn = plot(&lab.sweep, lab.sweep.runs().expect("it ran")).expect("there is a chart");
+    let drawn =
+        plot(&lab.compare.sweep, lab.compare.sweep.runs().expect("it ran")).expect("there is a chart");
     assert_eq!((drawn.taken, drawn.of), (3, 3));
 }
 
@@ -123,7 +126,11 @@ fn a_sweep_that_is_wrong_or_stopped_says_so() {
         workers.take(lab.dispatch(To::Shown, &start));
         let html;
         (lab, html) = picture(lab, "runs");
-        assert!(html.contains("role=\"alert\"") && html.contains(complaint), "{}", lab.sweep.problem());
+        assert!(
+            html.contains("role=\"alert\"") && html.contains(complaint),
+            "{}",
+            lab.compare.sweep.problem()
+        );
         assert!(workers.tasks.is_empty() && html.contains("data-running=\"false\""));
     }
     fill(&mut lab, &[("second", ""), ("values", "0, 1"), ("seeds", "50")]);
@@ -131,7 +138,7 @@ fn a_sweep_that_is_wrong_or_stopped_says_so() {
     while done(&lab) == 0 {
         workers.slice(&mut lab);
     }
-    workers.take(lab.dispatch(To::Shown, &|lab, _| lab.sweep.stop(&mut lab.workspace.out)));
+    workers.take(lab.dispatch(To::Shown, &|lab, _| lab.compare.sweep.stop(&mut lab.workspace.out)));
     assert!(!workers.slice(&mut lab), "no worker continues");
     let (mut lab, html) = picture(lab, "runs");
     assert!(html.contains("data-running=\"false\"") && html.contains("Stopped after"));
@@ -178,15 +185,19 @@ fn a_run_with_a_violation_opens_in_the_lab() {
         1,
         "only with no acknowledgement: {html}"
     );
-    let runs = lab.sweep.runs().expect("they are there");
+    let runs = lab.compare.sweep.runs().expect("they are there");
     let (job, verdict) = runs.results.broke(0).expect("a write is lost");
     let (verdict, scenario) = (verdict.to_owned(), runs.sweep.scenario_of_job(job));
     assert!(html.contains(&format!("Open seed {}", scenario.seed)));
-    lab.dispatch(To::Shown, &|lab, _| lab.sweep.open_job(&mut lab.workspace, job));
+    lab.dispatch(To::Shown, &|lab, _| lab.compare.sweep.open_job(&mut lab.workspace, job));
     settle(&mut lab);
     let session = &lab.run(Side::A).session;
     assert_eq!((session.scenario(), session.now()), (&scenario, Time(2_000_000_000)));
-    let found =
-        lab.checks.results(&mut lab.workspace.runs[Side::A]).into_iter().find(|check| check.name == verdict);
+    let found = lab
+        .results
+        .checks
+        .results(&mut lab.workspace.runs[Side::A])
+        .into_iter()
+        .find(|check| check.name == verdict);
     assert!(found.is_some_and(|check| check.kind == VerdictKind::Broken));
 }

@@ -15,8 +15,10 @@ pub(crate) const DESIGNS: [&str; 2] = ["previous", "current"];
 #[component]
 pub(crate) fn TradeButton(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
-    let is_ready = lab.trade.offer().is_some();
-    let Some(offer) = lab.trade.offer().or(lab.trade.accepted()) else { return Html::default() };
+    let is_ready = lab.compare.trade.offer().is_some();
+    let Some(offer) = lab.compare.trade.offer().or(lab.compare.trade.accepted()) else {
+        return Html::default();
+    };
     // A disabled button would lose the keyboard's focus.
     html! {
         <>
@@ -31,7 +33,7 @@ pub(crate) fn TradeButton(HandleProps { handle }: &HandleProps) -> Html {
 pub(crate) fn DesignsTable(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
     let Some(Table { caption, designs, rows, is_counting, is_outdated, choice, .. }) =
-        lab.trade.table(lab.run(Side::A))
+        lab.compare.trade.table(lab.run(Side::A))
     else {
         return Html::default();
     };
@@ -41,7 +43,7 @@ pub(crate) fn DesignsTable(HandleProps { handle }: &HandleProps) -> Html {
         <section class="designs" aria-label={texts::BOTH_DESIGNS}>
             <table aria-busy={is_outdated.then_some("true")} data-designs={if is_counting || is_outdated { "counting" } else { "final" }}>
                 <thead><tr>
-                    <td>{ button(Icon::CLOSE, texts::CLOSE, "designs-close", false, handle.press(|lab, _| lab.trade.close_table(&mut lab.workspace))) }<span>{ caption }</span></td>
+                    <td>{ button(Icon::CLOSE, texts::CLOSE, "designs-close", false, handle.press(|lab, _| lab.compare.trade.close_table(&mut lab.workspace))) }<span>{ caption }</span></td>
                     { for designs.into_iter().zip(DESIGNS).map(heading) }
                 </tr></thead>
                 <tbody>{ for rows.into_iter().map(row) }</tbody>

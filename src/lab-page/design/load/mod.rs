@@ -18,7 +18,7 @@ use crate::state::widgets::select::options;
 /// In a comparison the controls change both runs.
 #[component]
 pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
-    let is_pinned = handle.look(|lab, _| lab.pin.is_shown(&lab.workspace));
+    let is_pinned = handle.look(|lab, _| lab.compare.pin.is_shown(&lab.workspace));
     let (is_open, can_toggle, has_shards, can_add) = handle.look(|lab, _| {
         let workspace = &lab.workspace;
         let has_shards = workspace.runs.sides().iter().any(|side| can_change_membership(workspace, *side));
@@ -53,7 +53,7 @@ pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
 
 /// A phone has no room for these links on the map, so its More menu has them.
 pub(crate) fn menu_items(lab: &Lab, handle: &Handle) -> Html {
-    let add = handle.press(|lab, _| lab.add_bar.toggle());
+    let add = handle.press(|lab, _| lab.design.add_bar.toggle());
     html! {
         <>
             if membership::can_add(lab) { { phone_item("more-add", texts::ADD, add) } }
@@ -67,7 +67,7 @@ pub(crate) fn menu_items(lab: &Lab, handle: &Handle) -> Html {
 /// The slider and the choice of keys, or the rate and the reason why it is locked.
 pub(crate) fn controls(handle: &Handle) -> Html {
     let lab = handle.read();
-    let Slider { position, last_position, rate } = lab.load_controls.slider(lab.shown_run());
+    let Slider { position, last_position, rate } = lab.design.load_controls.slider(lab.shown_run());
     if !load::can_change_workload(&lab.workspace) {
         let why = if lab.run(Side::A).is_locked(Lock::Workload) { REASON } else { FIXED_BY_ASSIGNMENT };
         return html! {
@@ -83,9 +83,9 @@ pub(crate) fn controls(handle: &Handle) -> Html {
         <>
             <input type="range" data-control="load-rate" min="0" max={last_position.to_string()} value={position.to_string()}
                 aria-label={texts::LOAD} aria-valuetext={texts::per_second(&rate)}
-                oninput={handle.enter(|lab, _, position| lab.load_controls.drag(&position))}
-                onchange={both.enter(|lab, side, position| lab.load_controls.release(&mut lab.workspace, side, &position))}
-                onblur={handle.enter(|lab, _, _| lab.load_controls.cancel_drag())} />
+                oninput={handle.enter(|lab, _, position| lab.design.load_controls.drag(&position))}
+                onchange={both.enter(|lab, side, position| lab.design.load_controls.release(&mut lab.workspace, side, &position))}
+                onblur={handle.enter(|lab, _, _| lab.design.load_controls.cancel_drag())} />
             <span class="load-rate" aria-hidden="true"><b>{ rate }</b><span>{ texts::REQUESTS }</span>{ texts::PER_SECOND }</span>
             <select data-control="load-keys" aria-label={texts::KEYS} title={texts::KEYS_HELP}
                 onchange={both.enter(|lab, side, name| keys::choose(&mut lab.workspace, side, &name))}>

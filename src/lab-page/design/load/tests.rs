@@ -21,7 +21,7 @@ fn shown(mut lab: Lab, name: &str) -> (Lab, String, String) {
 }
 
 fn slide(lab: &mut Lab, position: &str) {
-    lab.dispatch(To::Each, &|lab, side| lab.load_controls.release(&mut lab.workspace, side, position));
+    lab.dispatch(To::Each, &|lab, side| lab.design.load_controls.release(&mut lab.workspace, side, position));
     play(lab, 170);
 }
 

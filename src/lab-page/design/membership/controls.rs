@@ -23,13 +23,13 @@ pub(crate) fn AddBar(HandleProps { handle }: &HandleProps) -> Html {
         let _ = first.and_then(|first| first.dyn_into::<HtmlElement>().ok()).map(|first| first.focus());
     });
     let (lab, both) = (handle.read(), handle.to(To::Each));
-    let Some(chosen) = lab.add_bar.chosen() else { return Html::default() };
+    let Some(chosen) = lab.design.add_bar.chosen() else { return Html::default() };
     let (places, cities) = (suggested_places(lab.run(Side::A), chosen), other_cities(lab.run(Side::A)));
     let plan = lab.addition(chosen, &places[0].1);
     let kind = |name, label, kind| {
-        toggle(name, label, chosen == kind, handle.press(move |lab, _| lab.add_bar.choose(kind)))
+        toggle(name, label, chosen == kind, handle.press(move |lab, _| lab.design.add_bar.choose(kind)))
     };
-    let close = |lab: &mut Lab, _| lab.add_bar.close(&mut lab.workspace.out);
+    let close = |lab: &mut Lab, _| lab.design.add_bar.close(&mut lab.workspace.out);
     let escape = handle.keys(move |key, _| if key == "Escape" { act(close) } else { None });
     html! {
         <div class="add-bar" ref={bar} role="group" aria-label={texts::ADD_HINT} onkeydown={escape}>
@@ -55,7 +55,7 @@ pub(crate) fn AddBar(HandleProps { handle }: &HandleProps) -> Html {
 
 /// It is a button, so that the map doesn't treat the click as a gesture. Keyboard users have the bar's places.
 pub(crate) fn map_layer(handle: &Handle) -> Option<Html> {
-    let chosen = handle.read().add_bar.chosen()?;
+    let chosen = handle.read().design.add_bar.chosen()?;
     let onclick = handle.listen(move |handle, event: MouseEvent| {
         let Some(map) = event.target_dyn_into::<Element>().and_then(|layer| layer.parent_element()) else {
             return;

@@ -20,14 +20,14 @@ pub(crate) fn can_add(Lab { workspace, .. }: &Lab) -> bool {
 pub(crate) fn button(handle: &Handle) -> Html {
     html! {
         <button type="button" id={BUTTON} class="text map-link add" data-control="add-node" title={texts::ADD_HINT}
-            aria-expanded={handle.read().add_bar.chosen().is_some().to_string()} onclick={handle.press(|lab, _| lab.add_bar.toggle())}>
+            aria-expanded={handle.read().design.add_bar.chosen().is_some().to_string()} onclick={handle.press(|lab, _| lab.design.add_bar.toggle())}>
             { texts::ADD }
         </button>
     }
 }
 
 pub(crate) fn bar(handle: &Handle) -> Option<Html> {
-    handle.read().add_bar.chosen()?;
+    handle.read().design.add_bar.chosen()?;
     Some(code().map_or_else(lazy::placeholder, |code| (code.add_bar)(handle)))
 }
 

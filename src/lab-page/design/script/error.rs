@@ -17,7 +17,7 @@ pub(crate) fn cards(handle: &Handle) -> Html {
 fn card(lab: &Lab, side: Side, handle: &Handle) -> Option<Html> {
     let run = lab.run(side);
     let error = run.script_error()?;
-    let (node, line) = (run.node_name(error.node), lab.views[side].code.lines.error_line(run));
+    let (node, line) = (run.node_name(error.node), lab.inspect.views[side].code.lines.error_line(run));
     let title = line.map_or_else(|| texts::failed(node), |line| texts::failed_on_line(node, line));
     let (event, handle) = (error.event, handle.to(if side == Side::A { To::A } else { To::B }));
     let rewind = handle.press(|lab, side| playback::rewind_before_error(&mut lab.workspace, side));

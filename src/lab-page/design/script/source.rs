@@ -34,7 +34,10 @@ pub(crate) fn ScriptSource(HandleProps { handle }: &HandleProps) -> Html {
             move |wanted| {
                 if wanted.is_some() {
                     handle.act(|lab, side| {
-                        lab.views[side].code.lines.request(&lab.workspace.runs[side], &mut lab.workspace.out);
+                        lab.inspect.views[side]
+                            .code
+                            .lines
+                            .request(&lab.workspace.runs[side], &mut lab.workspace.out);
                     });
                 }
             }

@@ -13,7 +13,7 @@ const VERY_LONG: usize = 90;
 #[component]
 pub(crate) fn Headline(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
-    let (parts, open) = (headline::parts(lab.shown_run(), lab.page()), lab.headline.open_menu());
+    let (parts, open) = (headline::parts(lab.shown_run(), lab.page()), lab.design.headline.open_menu());
     let length: usize = parts.iter().map(|part| part.text.chars().count() + part.end.len() + 1).sum();
     html! {
         <div class={classes!("headline", (length > LONG).then_some("long"), (length > VERY_LONG).then_some("very-long"), open.map(|_| "open"))}>
@@ -21,7 +21,7 @@ pub(crate) fn Headline(HandleProps { handle }: &HandleProps) -> Html {
             { crate::design::setup::flaw::warning(lab, handle) }
             if let Some(word) = open {
                 // The backdrop catches the click that closes the menu, which would otherwise cut a link below.
-                <div class="backdrop" onclick={handle.press(|lab, _| lab.headline.close_menu(&mut lab.workspace.out))}></div>
+                <div class="backdrop" onclick={handle.press(|lab, _| lab.design.headline.close_menu(&mut lab.workspace.out))}></div>
                 <ul data-word={word.name()} aria-labelledby={word.name()}>
                     { entries(word, headline::choices(lab.shown_run(), word), handle) }
                 </ul>

@@ -52,14 +52,15 @@ fn Band(HandleProps { handle }: &HandleProps) -> Html {
     let Some(shards) = run.shards() else { return html! {} };
     let (controls, keys) = (card::controls(lab, handle, &shards), band::key_count(&shards));
     let beside = text_width(&keys, 16.0) + FIELD_ROOM + if run.can_show_ring() { SWITCH_ROOM } else { 0.0 };
-    let picture = lab.sharding.bar(workspace, side, if width < NARROW { width } else { width - beside });
+    let picture =
+        lab.design.sharding.bar(workspace, side, if width < NARROW { width } else { width - beside });
     let feedback = lab.band_feedback(side);
     let line = match &feedback {
         Some(feedback) => headline::view(feedback, band::headline_colour(run)),
         None => band::remark(run).map(Html::from).unwrap_or_default(),
     };
     let on_bar = handle.listen(|handle, input: Input| {
-        let action = move |lab: &mut Lab, side| lab.sharding.on_bar(&mut lab.workspace, side, input);
+        let action = move |lab: &mut Lab, side| lab.design.sharding.on_bar(&mut lab.workspace, side, input);
         if matches!(input, Input::Move(_)) { handle.follow(action) } else { handle.act(action) }
     });
     let spoken = band::location(workspace, side).map(|location| [location.title, location.aside].join(". "));
@@ -72,7 +73,7 @@ fn Band(HandleProps { handle }: &HandleProps) -> Html {
     );
     // A slide remote sends arrow keys, which a bar with the focus would take.
     let onmousedown =
-        lab.present.is_on().then(|| Callback::from(|event: MouseEvent| event.prevent_default()));
+        lab.teach.present.is_on().then(|| Callback::from(|event: MouseEvent| event.prevent_default()));
     html! {
         <div {class} ref={place} {onmousedown} data-map-version={shards.map.version.to_string()} data-moves={shards.map.moves.len().to_string()}>
             <p class="band-count">{ keys }</p>
@@ -107,7 +108,7 @@ fn finder(handle: &Handle) -> Html {
 pub(crate) fn split_button(handle: &Handle) -> Html {
     let Some(split) = handle.look(|lab, side| band::hot_split(&lab.workspace, side)) else { return html! {} };
     let at = split.at;
-    let onclick = handle.press(move |lab, side| lab.sharding.split(&mut lab.workspace, side, at));
+    let onclick = handle.press(move |lab, side| lab.design.sharding.split(&mut lab.workspace, side, at));
     html! {
         <button type="button" class="pill main" data-control="split-hot" title={suggestion(&split)} {onclick}>{ texts::split(&split.label) }</button>
     }

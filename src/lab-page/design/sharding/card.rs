@@ -21,7 +21,7 @@ pub(super) fn controls(lab: &Lab, handle: &Handle, shards: &Shards<'_>) -> Optio
     Some(html! {
         <div class="selection" data-chosen={shard.label.clone()}>
             if let Some(at) = split {
-                <button type="button" class="pill" data-action="split-shard" onclick={handle.press(move |lab, side| lab.sharding.split(&mut lab.workspace, side, at))}>
+                <button type="button" class="pill" data-action="split-shard" onclick={handle.press(move |lab, side| lab.design.sharding.split(&mut lab.workspace, side, at))}>
                     { texts::split_at(describe::key(at)) }</button>
             }
             { card }
@@ -41,14 +41,14 @@ impl Card<'_> {
     fn view(&self) -> Html {
         let Self { lab, handle, shards, shard } = *self;
         let side = handle.side(lab);
-        let is_open = lab.sharding.is_card_open(side);
+        let is_open = lab.design.sharding.is_card_open(side);
         html! {
             <>
                 <button type="button" class="pill" id={card_button_id(side)} data-control="change-shard" aria-expanded={is_open.to_string()}
-                    onclick={handle.press(move |lab, side| lab.sharding.show_card(side, !is_open))}>{ texts::CHANGE }</button>
+                    onclick={handle.press(move |lab, side| lab.design.sharding.show_card(side, !is_open))}>{ texts::CHANGE }</button>
                 if is_open {
                     <div class="shard-card" role="group" aria-label={texts::CHANGE} onkeydown={handle.keys(|name, _| {
-                        if name == "Escape" { act(|lab, _| lab.sharding.close_card(&mut lab.workspace)) } else { None }
+                        if name == "Escape" { act(|lab, _| lab.design.sharding.close_card(&mut lab.workspace)) } else { None }
                     })}>
                         if has_ranges(lab.run(side)) {
                             { for shard.first.0.checked_sub(1).and_then(|key| shards.holder(Key(key))).map(|previous| self.merge("merge-shard", previous, shard.first)) }
@@ -62,9 +62,9 @@ impl Card<'_> {
     }
 
     fn merge(&self, name: &'static str, other: &LabelledShard<'_>, at: Key) -> Html {
-        let onclick = self
-            .handle
-            .press(move |lab, side| lab.sharding.reshape(&mut lab.workspace, side, Reshape::Merge(at)));
+        let onclick = self.handle.press(move |lab, side| {
+            lab.design.sharding.reshape(&mut lab.workspace, side, Reshape::Merge(at))
+        });
         single(name, texts::merge_with(&other.label), String::new(), false, onclick)
     }
 
@@ -75,14 +75,15 @@ impl Card<'_> {
         let move_from = |from: &NodeId| {
             let from = *from;
             self.choices("move-shard", texts::move_from(self.name(from)), &others, move |lab, side, to| {
-                lab.sharding.assign_shard(&mut lab.workspace, side, key, Some(from), to, false);
+                lab.design.sharding.assign_shard(&mut lab.workspace, side, key, Some(from), to, false);
             })
         };
         let add = move |lab: &mut Lab, side, to| {
-            lab.sharding.assign_shard(&mut lab.workspace, side, key, None, to, true);
+            lab.design.sharding.assign_shard(&mut lab.workspace, side, key, None, to, true);
         };
-        let remove =
-            move |lab: &mut Lab, side, gone| lab.sharding.remove_replica(&mut lab.workspace, side, key, gone);
+        let remove = move |lab: &mut Lab, side, gone| {
+            lab.design.sharding.remove_replica(&mut lab.workspace, side, key, gone)
+        };
         html! {
             <>
                 { for members.iter().map(move_from) }

@@ -44,24 +44,31 @@ fn it_is_drawn_in_every_state() {
         let mut lab = open(title);
         lab.run_mut(Side::A).pointed.select_key(Some(Key(8)));
         lab.run_mut(Side::A).pointed.shard = Some(Key(0));
-        lab.sharding.show_card(Side::A, true);
+        lab.design.sharding.show_card(Side::A, true);
         shoot(&mut lab, &name("chosen"));
         lab.run_mut(Side::A).pointed.shard = None;
         lab.run_mut(Side::A).pointed.node = Some(NodeId(1));
-        lab.apply(|lab| lab.sharding.nudge_split_point(&mut lab.workspace, Side::A, Key(50), 3));
+        lab.apply(|lab| lab.design.sharding.nudge_split_point(&mut lab.workspace, Side::A, Key(50), 3));
         lab.act_by_menu(Action::Ask(ClientId(0), Many::All));
         shoot(&mut lab, &name("nudged"));
-        lab.apply(|lab| lab.sharding.drop_split_point(&mut lab.workspace, Side::A));
+        lab.apply(|lab| lab.design.sharding.drop_split_point(&mut lab.workspace, Side::A));
         lab.choose_speed(10);
         lab.apply(|lab| {
-            lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(1), Some(NodeId(0)), NodeId(1), true);
+            lab.design.sharding.assign_shard(
+                &mut lab.workspace,
+                Side::A,
+                Key(1),
+                Some(NodeId(0)),
+                NodeId(1),
+                true,
+            );
         });
         for number in 0..6 {
             play(&mut lab, 4);
             shoot(&mut lab, &name(&format!("moving {number}")));
         }
         lab.apply(|lab| {
-            lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true);
+            lab.design.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true);
         });
         for number in 0..6 {
             play(&mut lab, 6);
@@ -71,7 +78,13 @@ fn it_is_drawn_in_every_state() {
         play(&mut lab, 6);
         shoot(&mut lab, &name("crashed"));
         lab.apply(|lab| {
-            lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(1), false);
+            lab.design.sharding.set_membership(
+                &mut lab.workspace,
+                Side::A,
+                Reach::BothRuns,
+                NodeId(1),
+                false,
+            );
         });
         lab.act_by_menu(Action::Reshape(Reshape::Merge(Key(1))));
         play(&mut lab, 20);
@@ -87,7 +100,7 @@ fn it_is_drawn_in_every_state() {
                 Field::Number { most, .. } => Entry::Number(*most),
                 Field::Choice { of, .. } => Entry::Choice(of[of.len() - 1].0.clone()),
             };
-            lab.apply(|lab| lab.setup.enter(&mut lab.workspace, Side::A, &control.name, &entry, true));
+            lab.apply(|lab| lab.design.setup.enter(&mut lab.workspace, Side::A, &control.name, &entry, true));
             play(&mut lab, 30);
             shoot(&mut lab, &format!("{id}, {}", control.name));
         }
@@ -117,7 +130,7 @@ fn the_selected_shard_has_a_button_for_each_gesture() {
     let (mut lab, html) = picture(lab, "band");
     assert_eq!(values(&html, "data-action"), ["split-shard"]);
     assert!(html.contains("Split at k5") && html.contains("k5 → shard A → n1"), "{html}");
-    lab.sharding.show_card(Side::A, true);
+    lab.design.sharding.show_card(Side::A, true);
     let (mut lab, html) = picture(lab, "band");
     let mut actions = values(&html, "data-action");
     actions.dedup();

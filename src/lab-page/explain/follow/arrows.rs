@@ -10,7 +10,7 @@ use crate::state::widgets::shapes::{head, message, path, rect, shaft, text};
 pub(crate) fn FollowArrows(HandleProps { handle }: &HandleProps) -> Html {
     let lab = handle.read();
     let (size, names) = (lab.maps[Side::A].size(), &lab.run(Side::A).names);
-    let plan = lab.follow.arrow_plan(lab.map(Side::A), size);
+    let plan = lab.explain.follow.arrow_plan(lab.map(Side::A), size);
     let laid_out = use_memo(plan, |plan| plan.as_ref().map(Plan::lay_out));
     let Some(Arrows { arrows, stop }) = &*laid_out else { return Html::default() };
     let line = |Arrow { route, curve, .. }: &Arrow| {

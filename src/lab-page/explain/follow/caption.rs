@@ -9,7 +9,7 @@ use crate::state::widgets::prelude::*;
 #[component]
 pub(crate) fn FollowCaption(HandleProps { handle }: &HandleProps) -> Html {
     let lab = handle.read();
-    let Caption { main, detail } = lab.follow.caption(lab.run(Side::A));
+    let Caption { main, detail } = lab.explain.follow.caption(lab.run(Side::A));
     html! {
         <>
             <p><b>{ main }</b>{ " " }<span>{ detail }</span></p>

@@ -19,7 +19,7 @@ pub(crate) fn caption_frame(handle: &Handle) -> Html {
             <div>
                 { lazy::show(|tools| tools.follow_caption, handle) }
                 <button type="button" class="pill main" data-control="follow-done" title={texts::DONE_HINT}
-                    onclick={handle.press(|lab, _| lab.follow.close(&mut lab.workspace))}>{ texts::DONE }</button>
+                    onclick={handle.press(|lab, _| lab.explain.follow.close(&mut lab.workspace))}>{ texts::DONE }</button>
             </div>
         </section>
     }
@@ -46,6 +46,6 @@ pub(crate) fn waterfall_frame(handle: &Handle) -> Html {
 }
 
 pub(crate) fn map_layer(handle: &Handle) -> Html {
-    let tools = lazy::here().filter(|_| handle.read().follow.is_open());
+    let tools = lazy::here().filter(|_| handle.read().explain.follow.is_open());
     tools.map(|tools| (tools.follow_arrows)(handle)).unwrap_or_default()
 }

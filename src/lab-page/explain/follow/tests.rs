@@ -60,7 +60,7 @@ fn the_page_shows_the_same_numbers_on_the_map_and_in_the_waterfall() {
     ];
     for (name, mut lab, has_failed) in runs {
         lab.tick(20.0, &mut || true);
-        let trace = lab.follow.trace().expect(name).clone();
+        let trace = lab.explain.follow.trace().expect(name).clone();
         let (map, waterfall, caption);
         lab.resize(Size { width: 819.0, height: 489.0 });
         (lab, map) = picture(lab, "stage");
@@ -159,7 +159,7 @@ fn a_sharded_map_names_each_nodes_part_and_a_query_has_a_row_for_each_shard() {
             let map;
             (lab, map) = picture(lab, "stage");
             keep("follow", &format!("{name}-{part}"), &map);
-            let roles = &lab.follow.route().expect(name).roles;
+            let roles = &lab.explain.follow.route().expect(name).roles;
             assert!(!roles.is_empty(), "{name}");
             for (_, role) in roles {
                 assert!(map.contains(&format!(">{}<", role.word())), "{name}, {part}: {role:?}");

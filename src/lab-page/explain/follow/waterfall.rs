@@ -20,15 +20,15 @@ pub(crate) fn FollowWaterfall(HandleProps { handle }: &HandleProps) -> Html {
     let lab = handle.read();
     let run = lab.run(Side::A);
     let go_to_end = handle.press(|lab, _| {
-        lab.follow.go_to_end(&mut lab.workspace);
+        lab.explain.follow.go_to_end(&mut lab.workspace);
         // This button disappears, so the keyboard's focus needs a new place.
         lab.workspace.out.push(Effect::Show("follow"));
     });
-    let offer = lab.follow.reason_to_go_to_end(run).map(|reason| {
+    let offer = lab.explain.follow.reason_to_go_to_end(run).map(|reason| {
         html! { <p class="follow-offer">{ reason }{ " " }{ link("follow-end", texts::GO_TO_END, go_to_end) }</p> }
     });
-    match lab.follow.trace() {
-        Some(trace) => draw(trace, Waterfall::of(run, trace, lab.follow.route()), offer),
+    match lab.explain.follow.trace() {
+        Some(trace) => draw(trace, Waterfall::of(run, trace, lab.explain.follow.route()), offer),
         None => offer.unwrap_or_default(),
     }
 }

@@ -22,7 +22,7 @@ const LONG_LIST: usize = 3;
 
 /// Its content is loaded with the tools, so that the first screen doesn't wait for it.
 pub(crate) fn frame(lab: &Lab, handle: &Handle) -> Html {
-    let Some(side) = lab.stepper.side() else { return Html::default() };
+    let Some(side) = lab.explain.stepper.side() else { return Html::default() };
     html! {
         <section class="stepper" id="why" tabindex="-1" data-story="" aria-label={texts::WHAT_HAPPENED}>
             { lazy::show(|tools| tools.stepper, &for_side(side, handle)) }
@@ -35,12 +35,12 @@ pub(crate) fn StepperContent(HandleProps { handle }: &HandleProps) -> Html {
     let list = use_node_ref();
     let reason = handle.look(|lab, _| lab.step_reason());
     let lab = &*handle.read();
-    let current = lab.stepper.current();
+    let current = lab.explain.stepper.current();
     use_effect_with((list.clone(), current.map(|(_, index)| index)), |(list, _)| _ = show_current(list));
     let Some((sequence, index)) = current else {
         return html! { <>{ lazy::placeholder() }{ buttons(lab, handle) }</> };
     };
-    let side = lab.stepper.side().unwrap_or(Side::A);
+    let side = lab.explain.stepper.side().unwrap_or(Side::A);
     let (stop, names) = (&sequence.stops[index], lab.run(side).session.names());
     let is_long = |text: &str, most| plain(text).chars().count() > most;
     let class = classes!(
@@ -50,7 +50,7 @@ pub(crate) fn StepperContent(HandleProps { handle }: &HandleProps) -> Html {
     );
     let answers_here = sequence.answer.as_ref().is_some_and(|answer| answer.stop == index);
     // A class sees each step only when the lecturer gets there, and a chart would give the later ones away.
-    let listed = if lab.present.is_on() { index + 1 } else { sequence.stops.len() };
+    let listed = if lab.teach.present.is_on() { index + 1 } else { sequence.stops.len() };
     let chart = match (sequence.pause_at(index), &sequence.answer) {
         _ if listed < sequence.stops.len() && !answers_here => Html::default(),
         (Some(pause), _) if !answers_here => pause::view(pause, index + 1),
@@ -62,7 +62,7 @@ pub(crate) fn StepperContent(HandleProps { handle }: &HandleProps) -> Html {
             <header>
                 <h2>{ for lab.is_comparing().then(|| status_texts::of_side(side.letter())) }{ texts::WHAT_HAPPENED }</h2>
                 if sequence.stops.len() > 1 && can_go_back(&lab.workspace) {
-                    <button type="button" class="watch" data-control="watch" onclick={handle.press(|lab, _| lab.stepper.replay(&mut lab.workspace))}>{ texts::REPLAY_SLOWLY }</button>
+                    <button type="button" class="watch" data-control="watch" onclick={handle.press(|lab, _| lab.explain.stepper.replay(&mut lab.workspace))}>{ texts::REPLAY_SLOWLY }</button>
                 }
                 <span>{ texts::step_of(index + 1, sequence.last + 1) }</span>
             </header>
@@ -97,7 +97,7 @@ fn step(lab: &Lab, sequence: &Sequence, index: usize, current: usize, handle: &H
     if *is_folded {
         let folded = sequence.stops[index..].iter().take_while(|stop| stop.is_folded).count();
         let onclick = handle.press(|lab, _| {
-            lab.stepper.unfold();
+            lab.explain.stepper.unfold();
             lab.workspace.out.push(netsplit_lab::Effect::Show("why"));
         });
         return html! {
@@ -109,7 +109,7 @@ fn step(lab: &Lab, sequence: &Sequence, index: usize, current: usize, handle: &H
     html! {
         <li class={(index > current).then_some("later")} data-flag={step.flag.clone()}>
             <button type="button" data-story-step={step.number.to_string()} aria-current={(index == current).then_some("step")}
-                disabled={!can_go_back(&lab.workspace)} onclick={handle.press(move |lab, _| lab.stepper.go_to(&mut lab.workspace, index))}>
+                disabled={!can_go_back(&lab.workspace)} onclick={handle.press(move |lab, _| lab.explain.stepper.go_to(&mut lab.workspace, index))}>
                 <i class={classes!("number", step.is_fault.then_some("fault"))}>{ step.number }</i>{ " " }
                 { marked(&step.text, lab.run(Side::A).session.names()) }{ " " }<small>{ time.clone() }</small>
             </button>
@@ -120,16 +120,16 @@ fn step(lab: &Lab, sequence: &Sequence, index: usize, current: usize, handle: &H
 /// At either end a button only looks disabled, so that it keeps the keyboard's focus.
 fn buttons(lab: &Lab, handle: &Handle) -> Html {
     let button = |is_forward: bool, control: &'static str, label: &'static str| {
-        let is_disabled = !lab.stepper.can_move(&lab.workspace, is_forward);
+        let is_disabled = !lab.explain.stepper.can_move(&lab.workspace, is_forward);
         html! {
             <button type="button" class={classes!("pill", is_forward.then_some("main"))} data-control={control} title={texts::ARROW_KEYS}
-                aria-disabled={is_disabled.then_some("true")} onclick={handle.press(move |lab, _| _ = lab.stepper.go(&mut lab.workspace, is_forward))}>{ label }</button>
+                aria-disabled={is_disabled.then_some("true")} onclick={handle.press(move |lab, _| _ = lab.explain.stepper.go(&mut lab.workspace, is_forward))}>{ label }</button>
         }
     };
     html! {
         <footer>
             { button(false, "story-previous", texts::PREVIOUS) }{ button(true, "story-next", texts::NEXT) }
-            <button type="button" class="pill" data-control="story-close" onclick={handle.press(|lab, _| lab.stepper.close(&mut lab.workspace))}>{ texts::DONE }</button>
+            <button type="button" class="pill" data-control="story-close" onclick={handle.press(|lab, _| lab.explain.stepper.close(&mut lab.workspace))}>{ texts::DONE }</button>
         </footer>
     }
 }

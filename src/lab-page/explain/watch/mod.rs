@@ -12,14 +12,14 @@ use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::options;
 
 pub(crate) fn can_start(lab: &Lab) -> bool {
-    let is_busy = lab.workspace.is_watching() || lab.follow.is_open() || lab.assignment().is_some();
+    let is_busy = lab.workspace.is_watching() || lab.explain.follow.is_open() || lab.assignment().is_some();
     lab.page().has_tools() && lab.workspace.can_watch() && !is_busy
 }
 
 pub(crate) fn start_button(handle: &Handle) -> Html {
     html! {
         <button type="button" id="watch" class="text map-link watch-start" data-control="watch-key" title={texts::WATCH_SAYS}
-            onclick={handle.to(To::A).press(|lab, _| lab.watch.start(&mut lab.workspace))}>{ texts::WATCH_ONE_KEY }</button>
+            onclick={handle.to(To::A).press(|lab, _| lab.explain.watch.start(&mut lab.workspace))}>{ texts::WATCH_ONE_KEY }</button>
     }
 }
 
@@ -37,7 +37,7 @@ pub(crate) fn WatchBar(HandleProps { handle }: &HandleProps) -> Html {
         <section class="watch-bar" id="watch" tabindex="-1" aria-label={texts::WATCH_ONE_KEY}>
             <label>{ texts::WATCHING }<select data-control="watched" onchange={choose}>{ options(keys, &lab.workspace.watched().0.to_string()) }</select></label>
             if lab.page().has_tools() {
-                <button type="button" class="pill" data-control="watch-done" onclick={handle.press(|lab, _| lab.watch.stop(&mut lab.workspace))}>{ texts::DONE }</button>
+                <button type="button" class="pill" data-control="watch-done" onclick={handle.press(|lab, _| lab.explain.watch.stop(&mut lab.workspace))}>{ texts::DONE }</button>
             }
             { for membership::can_add(&lab).then(|| membership::button(handle)) }
             <div class="watch-legend">

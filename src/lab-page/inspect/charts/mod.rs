@@ -257,6 +257,6 @@ pub(crate) fn choice<T: Copy + PartialEq + 'static>(
 
 pub(crate) fn spread_choice(control: &'static str, chosen: &'static str, handle: &Handle) -> Html {
     let of = QUANTITIES.map(|(id, words)| (id, id, words));
-    let choose = handle.to(To::A).on(|lab, _, quantity| lab.percentiles.choose(quantity));
+    let choose = handle.to(To::A).on(|lab, _, quantity| lab.inspect.percentiles.choose(quantity));
     choice(control, texts::WHAT_TO_SHOW, &of, chosen, choose)
 }

@@ -13,8 +13,11 @@ use crate::state::widgets::prelude::*;
 pub(crate) fn view(handle: &Handle, lit: &[OpId]) -> Html {
     let lab = &mut *handle.write();
     let side = lab.shown_side();
-    let figure =
-        Rc::new(lab.views[side].charts.draw(&mut lab.workspace.runs[side], lab.percentiles.quantity(), lit));
+    let figure = Rc::new(lab.inspect.views[side].charts.draw(
+        &mut lab.workspace.runs[side],
+        lab.inspect.percentiles.quantity(),
+        lit,
+    ));
     let ((chart, kinds), charts) =
         (lab.shown_views().charts.shown(lab.shown_run()), &lab.shown_views().charts);
     let has_viewpoint = lab.shown_run().viewpoint.is_some();
@@ -24,15 +27,15 @@ pub(crate) fn view(handle: &Handle, lit: &[OpId]) -> Html {
     html! {
         <div class="series" data-chart={chart.name()} data-windows={figure.table.rows.len().to_string()}>
             <div class="series-controls">
-                { choice("series-chart", texts::CHART, &all, chart, handle.on(|lab, side, chart| lab.views[side].charts.choose_chart(chart))) }
+                { choice("series-chart", texts::CHART, &all, chart, handle.on(|lab, side, chart| lab.inspect.views[side].charts.choose_chart(chart))) }
                 if chart.takes_kinds() {
-                    { choice("series-kinds", texts::OPERATION_TYPE, &Kinds::ALL, kinds, handle.on(|lab, side, kinds| lab.views[side].charts.choose_kinds(kinds))) }
+                    { choice("series-kinds", texts::OPERATION_TYPE, &Kinds::ALL, kinds, handle.on(|lab, side, kinds| lab.inspect.views[side].charts.choose_kinds(kinds))) }
                 }
-                if chart == ChartKind::Distribution { { spread_choice("series-spread", lab.percentiles.quantity(), handle) } }
-                { choice("series-reach", texts::TIME_RANGE, &TIME_RANGES, charts.reach(), handle.on(|lab, side, reach| lab.views[side].charts.choose_reach(reach))) }
+                if chart == ChartKind::Distribution { { spread_choice("series-spread", lab.inspect.percentiles.quantity(), handle) } }
+                { choice("series-reach", texts::TIME_RANGE, &TIME_RANGES, charts.reach(), handle.on(|lab, side, reach| lab.inspect.views[side].charts.choose_reach(reach))) }
             </div>
             <ChartView {figure} {select} />
-            if chart == ChartKind::Latency { { press("series-operations", texts::SAVE_OPERATIONS, handle.press(|lab, side| lab.views[side].charts.save_operations(&mut lab.workspace.runs[side], &mut lab.workspace.out))) } }
+            if chart == ChartKind::Latency { { press("series-operations", texts::SAVE_OPERATIONS, handle.press(|lab, side| lab.inspect.views[side].charts.save_operations(&mut lab.workspace.runs[side], &mut lab.workspace.out))) } }
         </div>
     }
 }

@@ -127,7 +127,9 @@ fn Events(HandleProps { handle }: &HandleProps) -> Html {
     let onkeydown = handle.keys(move |key, _| match (key, selected) {
         ("Enter", Some(id)) => act(move |lab, side| playback::go_to(&mut lab.workspace, side, id)),
         _ => steps(key, room).and_then(|by| {
-            act(move |lab, side| lab.views[side].events.move_selection(&mut lab.workspace.runs[side], by))
+            act(move |lab, side| {
+                lab.inspect.views[side].events.move_selection(&mut lab.workspace.runs[side], by)
+            })
         }),
     });
     let of = lab.shown_run().session.cluster().trace().len();
@@ -139,7 +141,7 @@ fn Events(HandleProps { handle }: &HandleProps) -> Html {
                 <p class="happened-count">
                     <span data-metric="events" data-value={events.matches().len().to_string()} data-of={of.to_string()}>{ events.count(of) }</span>
                     if *events.filter() != (Filter { viewpoint: events.filter().viewpoint, ..Filter::default() }) {
-                        { link("events-clear", texts::SHOW_ALL, handle.press(|lab, side| lab.views[side].events.clear_filter())) }
+                        { link("events-clear", texts::SHOW_ALL, handle.press(|lab, side| lab.inspect.views[side].events.clear_filter())) }
                     }
                     if viewport.top.is_some() {
                         { link("events-follow", texts::TO_NEWEST, { let look = look.clone(); Callback::from(move |_| look(true)) }) }
@@ -168,16 +170,17 @@ fn Events(HandleProps { handle }: &HandleProps) -> Html {
 
 fn filters(lab: &Lab, handle: &Handle) -> Html {
     let (filter, names) = (lab.shown_views().events.filter(), &lab.shown_run().names);
-    let search = handle.enter(|lab, side, text| lab.views[side].events.search(text));
-    let choose = handle
-        .enter(|lab, side, name| lab.views[side].events.filter_by_endpoint(&lab.workspace.runs[side], &name));
+    let search = handle.enter(|lab, side, text| lab.inspect.views[side].events.search(text));
+    let choose = handle.enter(|lab, side, name| {
+        lab.inspect.views[side].events.filter_by_endpoint(&lab.workspace.runs[side], &name)
+    });
     let chosen = filter.endpoint.map_or(texts::ALL_ENDPOINTS, |endpoint| names.endpoint(endpoint));
     let endpoints = [texts::ALL_ENDPOINTS]
         .into_iter()
         .chain(names.nodes.iter().chain(&names.clients).map(String::as_str));
     let kind = |(name, title): &(&'static str, &'static str)| {
         let name = *name;
-        let hide = handle.press(move |lab, side| lab.views[side].events.toggle_kind(name));
+        let hide = handle.press(move |lab, side| lab.inspect.views[side].events.toggle_kind(name));
         toggle(format!("events-{name}"), *title, !filter.hidden.contains(name), hide)
     };
     html! {
@@ -232,7 +235,7 @@ mod tests {
     #[test]
     fn only_a_few_rows_are_drawn_and_the_newest_is_the_last() {
         let lab = opened();
-        let length = lab.views[Side::A].events.matches().len();
+        let length = lab.inspect.views[Side::A].events.matches().len();
         assert!(length > 100);
         let (_, html) = picture(lab, "events");
         assert!(html.matches("role=\"option\"").count() < 40);

@@ -33,8 +33,9 @@ const MAX_NARRATED: usize = 60;
 fn Operations(HandleProps { handle }: &HandleProps) -> Html {
     let (frame, ground) = (use_node_ref(), use_node_ref());
     let width = use_state_eq(|| 600.0);
-    let look = handle
-        .on(|lab, side, intent| lab.views[side].spacetime.change_window(&lab.workspace.runs[side], intent));
+    let look = handle.on(|lab, side, intent| {
+        lab.inspect.views[side].spacetime.change_window(&lab.workspace.runs[side], intent)
+    });
     let (moved, sized) = (look.clone(), width.setter());
     let gesture = move |gesture| match gesture {
         Gesture::Window(intent) => moved.emit(intent),
@@ -43,7 +44,8 @@ fn Operations(HandleProps { handle }: &HandleProps) -> Html {
         _ => {}
     };
     use_gestures(&frame, &ground, gesture.into());
-    handle.look(|lab, side| lab.views[side].lay_out_operations(&mut lab.workspace.runs[side], *width));
+    handle
+        .look(|lab, side| lab.inspect.views[side].lay_out_operations(&mut lab.workspace.runs[side], *width));
     let lab = &*handle.read();
     let window = lab.shown_views().spacetime.window();
     let history = lab.shown_run().session.cluster().history();
@@ -100,13 +102,13 @@ fn Operations(HandleProps { handle }: &HandleProps) -> Html {
 fn key_action(sign: &str, shift: bool, goes_to: Option<EventId>) -> Option<Act> {
     if let Some(intent) = window_key(sign, shift) {
         return act(move |lab, side| {
-            lab.views[side].spacetime.change_window(&lab.workspace.runs[side], intent);
+            lab.inspect.views[side].spacetime.change_window(&lab.workspace.runs[side], intent);
         });
     }
     let move_by = |right: isize, down: isize| {
         act(move |lab, side| {
             let workspace = &mut lab.workspace;
-            lab.views[side].operations.move_selection(
+            lab.inspect.views[side].operations.move_selection(
                 &mut workspace.runs[side],
                 right,
                 down,
@@ -300,7 +302,7 @@ mod tests {
         let (mut lab, html) = picture(lab, "operations");
         assert!(html.contains("no order of the operations") && html.contains("op-band down"));
         assert!(html.contains("data-witness=\"true\"") && !html.contains("op-card"));
-        let witness = lab.views[Side::A].operations.broken()[0].1.operations[0];
+        let witness = lab.inspect.views[Side::A].operations.broken()[0].1.operations[0];
         operations::select(&mut lab.workspace.runs[Side::A], witness, &mut lab.workspace.out);
         let said = lab.dispatch(To::A, &|_, _| ());
         assert!(format!("{said:?}").contains("sent the request"), "{said:?}");

@@ -15,7 +15,7 @@ pub(crate) fn remark(handle: &Handle) -> Html {
 /// A fault's buttons are more urgent, so beside them this one isn't black. Returns whether it is, too.
 pub(crate) fn button(lab: &Lab, handle: &Handle) -> Option<(Html, bool)> {
     capacity::offer(&lab.workspace).filter(|(_, can_set)| *can_set && lab.workspace.shows_load())?;
-    let is_main = !lab.trade.has_button() && !lab.shown_run().has_incident();
+    let is_main = !lab.compare.trade.has_button() && !lab.shown_run().has_incident();
     let set = handle.to(To::Each).press(|lab, side| {
         capacity::set(&mut lab.workspace, side);
         // This button disappears, so the keyboard's focus needs a new place.

@@ -30,7 +30,7 @@ pub(crate) fn in_column(handle: &Handle, tone: Tone) -> Html {
         match lab.page().route {
             Route::Chapter { .. } => Open::All,
             Route::Embed(_, shown) if shown != Embedded::Meters => Open::None,
-            _ if lab.present.is_on() && lab.present.has_bet() => Open::None,
+            _ if lab.teach.present.is_on() && lab.teach.present.has_bet() => Open::None,
             _ if lab.workspace.is_watching() && !lab.is_comparing() && view.throughput.is_none() => {
                 drop(lab);
                 return below_watched_key(view, handle);
@@ -46,8 +46,8 @@ pub(crate) fn in_column(handle: &Handle, tone: Tone) -> Html {
 fn below_watched_key(view: MetersView, handle: &Handle) -> Html {
     let picture = handle.look(|lab, _| {
         let run = &lab.workspace.runs[Side::A];
-        let merge = lab.watch.merge_table(run).map(|table| watch::merge::view(&table));
-        merge.or_else(|| lab.watch.strip(run).map(|strip| watch::strip::view(&strip)))
+        let merge = lab.explain.watch.merge_table(run).map(|table| watch::merge::view(&table));
+        merge.or_else(|| lab.explain.watch.strip(run).map(|strip| watch::strip::view(&strip)))
     });
     let counts: Html =
         view.counts.iter().map(|count| html! { <>{ " " }<b>{ count.text.clone() }</b></> }).collect();
@@ -85,7 +85,7 @@ fn meters(view: MetersView, open: Open, handle: &Handle) -> Html {
     let lab = handle.read();
     let large = match open {
         Open::ForHeadline(tone) => {
-            lab.meters.large(lab.run(Side::A), &view, tone, lab.maps[Side::A].is_dragging())
+            lab.results.meters.large(lab.run(Side::A), &view, tone, lab.maps[Side::A].is_dragging())
         }
         Open::All | Open::None => None,
     };
@@ -103,7 +103,7 @@ fn meters(view: MetersView, open: Open, handle: &Handle) -> Html {
         ..
     } = view;
     let lines: Vec<f64> = flags.iter().map(|flag| flag.x).collect();
-    let chosen = lab.guided.meters(&lab.workspace);
+    let chosen = lab.teach.guided.meters(&lab.workspace);
     let is_chosen = |one: &Meter| chosen.is_empty() || chosen.iter().any(|name| name == one.kind.words()[0]);
     let shown: Vec<Meter> = throughput.into_iter().chain(meters).filter(is_chosen).collect();
     let first = large.or(shown.first().map(|one| one.kind));
@@ -132,7 +132,8 @@ fn meters(view: MetersView, open: Open, handle: &Handle) -> Html {
         } else if large.is_none() || rows.is_some() {
             Form::Open(Html::default())
         } else {
-            let onclick = handle.press(move |lab, _| lab.meters.open(&lab.workspace.runs[Side::A], kind));
+            let onclick =
+                handle.press(move |lab, _| lab.results.meters.open(&lab.workspace.runs[Side::A], kind));
             Form::Folded(html! {
                 <button type="button" class="meter-opener" data-control={format!("unfold-{}", kind.words()[0])}
                     aria-label={texts::open(one.title)} {onclick}>{ icon(Icon::EXPAND) }</button>

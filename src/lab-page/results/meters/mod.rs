@@ -48,7 +48,7 @@ fn flag(Flag { x, title, .. }: &Flag) -> Html {
 fn explain(handle: &Handle, (side, subject): (Side, Subject)) {
     handle
         .to(if side == Side::A { To::A } else { To::B })
-        .act(move |lab, side| lab.stepper.open(&mut lab.workspace, side, subject));
+        .act(move |lab, side| lab.explain.stepper.open(&mut lab.workspace, side, subject));
 }
 
 /// A number, with `data-*` attributes for its metric and its time window.

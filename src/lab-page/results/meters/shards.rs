@@ -10,7 +10,7 @@ use crate::state::widgets::prelude::*;
 /// The choice, and the rows unless the user has chosen clients. `lines` are the positions of the flags.
 pub(crate) fn view(by_shard: &ByShard, lines: &[f64], handle: &Handle) -> Html {
     let choice = |control: &'static str, label: &'static str, is_by_client: bool| {
-        let onclick = handle.to(To::A).press(move |lab, _| lab.meters.show_by_client(is_by_client));
+        let onclick = handle.to(To::A).press(move |lab, _| lab.results.meters.show_by_client(is_by_client));
         let is_chosen = by_shard.is_empty() == is_by_client;
         html! { <button type="button" class="text" data-control={control} aria-pressed={is_chosen.to_string()} {onclick}>{ label }</button> }
     };

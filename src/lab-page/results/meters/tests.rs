@@ -42,7 +42,7 @@ fn a_shard_without_a_majority_has_a_red_row_and_its_nodes_can_be_restarted() {
     assert_eq!(meters.matches("data-flag=\"Crash").count(), 2);
     let (mut lab, status) = draw(lab, "status", "two-crashes");
     assert!(status.contains(">Restart both<"), "{status}");
-    lab.meters.show_by_client(true);
+    lab.results.meters.show_by_client(true);
     let (_, meters) = draw(lab, "meters", "by-client");
     assert!(values(&meters, "data-availability").is_empty() && meters.contains(">Chie"), "{meters}");
 }

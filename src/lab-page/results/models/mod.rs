@@ -42,7 +42,7 @@ const TINY: Scale = Scale { names: 24.0, begin: 22.0, lane: 26.0, column: 23.0, 
 #[component]
 fn ModelsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let lab = handle.read();
-    let models = &lab.models;
+    let models = &lab.results.models;
     // Default to the strongest model that is violated.
     let first_violated = || {
         PLACES.iter().map(|(name, ..)| *name).find(|name| state(models, name) == Some(VerdictKind::Broken))
@@ -120,7 +120,7 @@ fn model(
 ) -> Html {
     let &(name, middle, y, title) = place;
     let Some(model) = find(name) else { return Html::default() };
-    let (onclick, onkeydown) = handle.press_or_key(move |lab, _| lab.models.choose(name));
+    let (onclick, onkeydown) = handle.press_or_key(move |lab, _| lab.results.models.choose(name));
     let words = match state {
         Some(VerdictKind::Holds) => texts::HOLDS_IN_THIS_RUN,
         Some(VerdictKind::Broken) => texts::VIOLATED_IN_THIS_RUN,

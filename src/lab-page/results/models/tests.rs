@@ -54,7 +54,7 @@ fn every_model_shows_a_history_that_violates_it() {
     frames(&mut lab, &mut workers, 1);
     workers.all(&mut lab);
     for model in MODELS {
-        lab.models.choose(model.checker);
+        lab.results.models.choose(model.checker);
         let html;
         (lab, html) = picture(lab, "models");
         assert_eq!(values(&html, "data-card"), [model.checker]);

@@ -75,9 +75,9 @@ pub(crate) fn offers(lab: &Lab, handle: &Handle) -> Html {
     let code = SHARDING.get().filter(|_| lab.shown_run().shows_shards() && !lab.workspace.is_watching());
     html! {
         <>
-            if let Some(price) = lab.watch.price(&lab.workspace) { <p class="watch-price">{ marked(&price, lab.shown_run().session.names()) }</p> }
-            if let Some(label) = lab.watch.offer() {
-                <button type="button" class="pill main offer" data-control="watch-offer" onclick={handle.press(|lab, _| lab.watch.accept_offer(&mut lab.workspace))}>{ label }</button>
+            if let Some(price) = lab.explain.watch.price(&lab.workspace) { <p class="watch-price">{ marked(&price, lab.shown_run().session.names()) }</p> }
+            if let Some(label) = lab.explain.watch.offer() {
+                <button type="button" class="pill main offer" data-control="watch-offer" onclick={handle.press(|lab, _| lab.explain.watch.accept_offer(&mut lab.workspace))}>{ label }</button>
             }
             { for code.map(|code| (code.status_button)(lab, handle)) }
         </>
@@ -88,7 +88,7 @@ pub(crate) fn offers(lab: &Lab, handle: &Handle) -> Html {
 fn repair_buttons(lab: &Lab, handle: &Handle) -> Vec<Html> {
     let button = |(repair, control): (Repair, &'static str)| {
         let (label, _) = repairs::offer(&lab.workspace, lab.shown_side(), repair)
-            .filter(|_| lab.watch.offer().is_none())?;
+            .filter(|_| lab.explain.watch.offer().is_none())?;
         let onclick =
             handle.to(To::Shown).press(move |lab, side| repairs::accept(&mut lab.workspace, side, repair));
         Some(
@@ -132,8 +132,8 @@ pub(crate) fn lost(lab: &mut Lab, side: Side) -> Option<String> {
 
 pub(crate) fn why_or_skip(lab: &Lab, side: Side, why: Option<Subject>, handle: &Handle) -> Html {
     let open = for_side(side, handle)
-        .press(move |lab, side| lab.stepper.open_at(&mut lab.workspace, side, why, Start::First));
-    let has_steps = side == Side::A && lab.story.is_shown(&lab.workspace);
+        .press(move |lab, side| lab.explain.stepper.open_at(&mut lab.workspace, side, why, Start::First));
+    let has_steps = side == Side::A && lab.explain.story.is_shown(&lab.workspace);
     html! {
         if let Some(slowdown) = lab.slowdown().filter(|_| side == Side::A) {
             <button type="button" class="pill main two-lines" data-control="skip" onclick={handle.press(|lab, _| lab.skip())}>

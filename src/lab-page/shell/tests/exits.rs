@@ -24,7 +24,7 @@ fn label<'a>(html: &'a str, control: &str) -> Option<&'a str> {
 }
 
 fn as_student(tool: &str) -> Lab {
-    page(&page(tool).assignments.route(None).print())
+    page(&page(tool).teach.assignments.route(None).print())
 }
 
 fn with_viewpoint() -> Lab {
@@ -32,7 +32,9 @@ fn with_viewpoint() -> Lab {
 }
 
 fn with_slide_draft() -> Lab {
-    after(page("#/open/lessons"), |lab| lab.present.begin_draft(&mut lab.workspace, &mut lab.guided, None))
+    after(page("#/open/lessons"), |lab| {
+        lab.teach.present.begin_draft(&mut lab.workspace, &mut lab.teach.guided, None)
+    })
 }
 
 fn comparing() -> Lab {

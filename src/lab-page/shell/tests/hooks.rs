@@ -99,7 +99,7 @@ fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
     let before = bar_and_panel(&mut lab);
     assert_eq!(on_standby(&mut lab), ["n5"]);
     lab.apply(|lab| {
-        lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true);
+        lab.design.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true);
     });
     lab.choose_speed(12);
     let (mut moves, mut arriving) = (0.0f64, false);
@@ -227,7 +227,13 @@ fn queries_over_many_keys_are_exact_and_partial_while_a_node_is_down() {
     let mut lab = ring_of_60_keys();
     // Before the client itself gives up.
     lab.apply(|lab| {
-        lab.setup.enter(&mut lab.workspace, Side::A, "partitioning.deadline_ms", &Entry::Number(100.0), true);
+        lab.design.setup.enter(
+            &mut lab.workspace,
+            Side::A,
+            "partitioning.deadline_ms",
+            &Entry::Number(100.0),
+            true,
+        );
     });
     assert!(!html(&mut lab, "metrics").contains("data-query="));
     play(&mut lab, 125);
@@ -292,7 +298,7 @@ fn a_change_that_the_cluster_refuses_says_why() {
     let mut lab = open_text(&cluster(head, 1));
     play(&mut lab, 10);
     lab.apply(|lab| {
-        lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(2), false);
+        lab.design.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(2), false);
     });
     let refusal = "The controller refused this change: there would be fewer nodes than replicas";
     play_until(&mut lab, "it is refused", |lab| html(lab, "notices").contains(refusal));

@@ -255,7 +255,7 @@ fn runs() -> Vec<(String, Lab)> {
             netsplit_sim::ids::OpId(op),
             &mut lab.workspace.out,
         );
-        lab.checks.toggle("linearizable");
+        lab.results.checks.toggle("linearizable");
         runs.push((format!("faults-{name}"), lab));
     }
     let mut lab = fresh();
@@ -266,7 +266,7 @@ fn runs() -> Vec<(String, Lab)> {
     runs.push(("compared".to_owned(), lab));
     let mut lab = fresh();
     play(&mut lab, 40);
-    lab.setup.choose_client(Side::A, Some(ClientId(0)));
+    lab.design.setup.choose_client(Side::A, Some(ClientId(0)));
     lab.apply(|lab| playback::scrub(&mut lab.workspace, Side::A, Time(1_000_000)));
     lab.tick(20.0, &mut || true);
     runs.push(("back".to_owned(), lab));
@@ -316,7 +316,7 @@ fn chapter(hash: &str) -> Lab {
     let folder = format!("{}/../../static", env!("CARGO_MANIFEST_DIR"));
     let files = pack::read_content(folder.as_ref()).expect("the scenes can be read");
     let scenes = pack::for_stage(&files, Stage::Cluster);
-    lab.apply(|lab| lab.guided.receive_scenes(&mut lab.workspace, Some(&scenes)));
+    lab.apply(|lab| lab.teach.guided.receive_scenes(&mut lab.workspace, Some(&scenes)));
     lab
 }
 
@@ -367,7 +367,7 @@ fn every_page_and_card_is_drawn() {
         keep(of, run, &html);
         lab
     };
-    for scene in chapter("#/chapter/1").guided.scenes().to_vec() {
+    for scene in chapter("#/chapter/1").teach.guided.scenes().to_vec() {
         let mut lab = draw(chapter(&format!("#/chapter/1/{}", scene.slug)), "chapter", &scene.slug);
         lab.apply(|lab| lab.press_scene_button(Press::Go));
         play(&mut lab, 60);
@@ -391,11 +391,11 @@ fn every_page_and_card_is_drawn() {
     let mut workers = TestWorkers::default();
     let mut lab = draw(page("#/evidence"), "evidence", "empty");
     let group = netsplit_experiments::literature::HEADINGS[0];
-    workers.take(lab.dispatch(To::A, &|lab, _| lab.evidence.measure(&mut lab.workspace.out, [group])));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.check.evidence.measure(&mut lab.workspace.out, [group])));
     workers.all(&mut lab);
     draw(lab, "evidence", "measured");
     let mut lab = draw(page("#/history"), "history", "empty");
-    workers.take(lab.dispatch(To::A, &|lab, _| lab.history.show_example(&mut lab.workspace.out)));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.check.history.show_example(&mut lab.workspace.out)));
     workers.all(&mut lab);
     draw(lab, "history", "example");
 }

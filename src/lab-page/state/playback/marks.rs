@@ -10,10 +10,10 @@ use crate::state::widgets::prelude::*;
 
 /// The marks are a shortcut for the pointer. Keyboards and screen readers reach the same steps through “Why?”.
 pub(super) fn view(lab: &Lab, handle: &Handle) -> Html {
-    if lab.stepper.is_open() || !lab.story.is_shown(&lab.workspace) {
+    if lab.explain.stepper.is_open() || !lab.explain.story.is_shown(&lab.workspace) {
         return Html::default();
     }
-    let steps = lab.story.steps();
+    let steps = lab.explain.story.steps();
     let mark = |(step, left): (&Step, f64)| {
         let (number, text) = (step.number, plain(&step.text));
         let start = if step.event.is_some() { Start::Near(step.at, number) } else { Start::Last };

@@ -92,8 +92,8 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
     let words = units::speed(SPEEDS[speed]);
     let (can_undo, can_redo) = (lab.workspace.can_undo(), lab.workspace.can_redo());
     let has_tools = lab.page().has_tools();
-    let few =
-        !lab.page().shows_all_controls() || lab.present.is_on() && !lab.present.showing().stops.is_empty();
+    let few = !lab.page().shows_all_controls()
+        || lab.teach.present.is_on() && !lab.teach.present.showing().stops.is_empty();
     html! {
         <section class={if few { "timebar few" } else { "timebar" }} aria-label={texts::TIME}>
             <div class="scrub">

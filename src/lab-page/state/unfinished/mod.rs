@@ -11,12 +11,12 @@ use crate::state::widgets::prelude::*;
 
 pub(crate) fn offer_bar(handle: &Handle) -> Html {
     let lab = &*handle.read();
-    let (offer, asks_name) = (lab.unfinished.offer(), lab.unfinished.asks_name());
+    let (offer, asks_name) = (lab.state.unfinished.offer(), lab.state.unfinished.asks_name());
     if offer.is_none() && !asks_name {
         return Html::default();
     }
     let name = |lab: &mut Lab, _, name| {
-        lab.assignments.change_draft(&mut lab.workspace.out, |draft| draft.name = name);
+        lab.teach.assignments.change_draft(&mut lab.workspace.out, |draft| draft.name = name);
     };
     let (says, label, control) = if offer.is_some_and(|work| work.kind == Kind::Draft) {
         (texts::HAS_DRAFT, texts::CONTINUE_DRAFT, "continue-draft")
@@ -27,20 +27,20 @@ pub(crate) fn offer_bar(handle: &Handle) -> Html {
         <section class="unfinished-bar" aria-label={texts::UNFINISHED_WORK}>
             if asks_name {
                 <p>{ texts::ENTER_NAME }</p>
-                { words_field(handle, ("returning-student", texts::NAME_OR_NUMBER.to_owned(), &lab.assignments.draft().name), name) }
+                { words_field(handle, ("returning-student", texts::NAME_OR_NUMBER.to_owned(), &lab.teach.assignments.draft().name), name) }
             }
             if let Some(work) = offer {
                 <p><b>{ says }</b>{ " " }<span>{ summary(lab, work) }</span></p>
                 <button type="button" class="primary" data-control={control} onclick={resume(handle, work)}>{ label }</button>
             }
-            { press("start-afresh", texts::START_AFRESH, handle.press(|lab, _| lab.unfinished.decline_offer())) }
+            { press("start-afresh", texts::START_AFRESH, handle.press(|lab, _| lab.state.unfinished.decline_offer())) }
         </section>
     }
 }
 
 /// The other attempts on the student's card, or the other drafts in the teacher's panel.
 pub(crate) fn alternatives(lab: &Lab, handle: &Handle) -> Html {
-    let works = lab.unfinished.alternatives();
+    let works = lab.state.unfinished.alternatives();
     let title = match works.first().map(|work| work.kind) {
         Some(Kind::Attempt) => texts::other_attempts(works.len()),
         Some(Kind::Draft) => texts::other_drafts(works.len()),
@@ -57,7 +57,7 @@ pub(crate) fn alternatives(lab: &Lab, handle: &Handle) -> Html {
 /// A part of the header's menu, which closes when a run is chosen.
 pub(crate) fn changed_runs(handle: &Handle) -> Html {
     let lab = &*handle.read();
-    let runs = lab.unfinished.runs();
+    let runs = lab.state.unfinished.runs();
     html! {
         if !runs.is_empty() {
             <div class="unfinished-list" role="group" aria-label={texts::CHANGED_RUNS}>
@@ -72,7 +72,7 @@ pub(crate) fn changed_runs(handle: &Handle) -> Html {
 fn entry(lab: &Lab, handle: &Handle, work: &Work, menu: Option<&'static str>) -> Html {
     let (summary, deleted) = (summary(lab, work), work.clone());
     let delete = handle.press(move |lab, _| {
-        lab.unfinished.delete(&mut lab.workspace.out, &deleted);
+        lab.state.unfinished.delete(&mut lab.workspace.out, &deleted);
         focus_work(lab);
     });
     let (label, action) = (texts::delete_work(&summary), menu.map(|_| "hide"));

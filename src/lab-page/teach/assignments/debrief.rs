@@ -28,7 +28,7 @@ pub(super) fn view(lab: &Lab, challenge: &Challenge, handle: &Handle) -> Html {
                     <a class="primary" data-control="next-activity" {href}>{ format!("{name} →") }</a>
                 }
                 <a class={on_path.is_none().then_some("primary")} data-control="next-level" href={next}>{ label }</a>
-                { press("copy-solution", texts::COPY_SOLUTION, handle.press(|lab, _| lab.assignments.copy_solution(&mut lab.workspace))) }
+                { press("copy-solution", texts::COPY_SOLUTION, handle.press(|lab, _| lab.teach.assignments.copy_solution(&mut lab.workspace))) }
             </p>
             <p class="exports">
                 <a href={site_address(&debrief.scene)}>{ texts::PLAY_THE_SCENE }</a>
@@ -57,7 +57,7 @@ fn comparison(lab: &Lab, Challenge { level, own, ours, .. }: &Challenge) -> Html
     let nodes = [lab.run(Side::A).names.nodes.len(), level.solution.nodes.len()];
     let goals = level.assignment.terms.goals.iter().enumerate();
     let is_node_count = |goal: &Goal| goal.kind().is_some_and(|(kind, _)| kind.id == "nodes");
-    let our_address = ours.as_ref().map(|ours| lab.assignments.route(Some(&ours.link)).print());
+    let our_address = ours.as_ref().map(|ours| lab.teach.assignments.route(Some(&ours.link)).print());
     html! {
         <table>
             <thead><tr><td></td><th scope="col">{ texts::YOUR_DESIGN }</th><th scope="col"><a data-control="our-design" href={our_address} target="_blank">{ texts::OUR_DESIGN }</a></th></tr></thead>

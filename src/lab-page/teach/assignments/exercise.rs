@@ -19,7 +19,7 @@ pub(super) fn ExerciseChoice(HandleProps { handle }: &HandleProps) -> Html {
     let all = use_memo((), |()| catalogue::all().unwrap_or_default());
     let lab = &*handle.read();
     let all = all.iter().map(|one| (one.id.clone(), texts::numbered_exercise(one.number, &one.title)));
-    let choose = handle.enter(|lab, _, id| lab.assignments.choose_exercise(&mut lab.workspace, &id));
+    let choose = handle.enter(|lab, _, id| lab.teach.assignments.choose_exercise(&mut lab.workspace, &id));
     let has_partial_credit = lab.assignment().is_some_and(|assignment| assignment.terms.has_partial_credit);
     let turn = |terms: &mut Terms| terms.has_partial_credit = !terms.has_partial_credit;
     html! {

@@ -11,7 +11,7 @@ use crate::state::widgets::prelude::*;
 /// `controls` gives the controls for the goal with that index.
 pub(super) fn list(lab: &Lab, controls: &dyn Fn(usize, &Goal) -> Html) -> Html {
     let Some(assignment) = lab.assignment() else { return Html::default() };
-    let own = lab.assignments.batch(Batch::Own).marks.first();
+    let own = lab.teach.assignments.batch(Batch::Own).marks.first();
     let item = |(index, goal)| item(lab, index, controls(index, goal));
     let solved = own.filter(|own| own.is_solved());
     let solved = solved.map(|own| if own.missed().count() == 0 { texts::ALL_MET } else { texts::ENOUGH_MET });
@@ -33,7 +33,7 @@ pub(super) fn with_tests(lab: &Lab, handle: &Handle) -> Html {
         let (control, label) =
             if is_met { ("show-test", texts::WATCH_THE_TEST) } else { ("show-failure", texts::SHOW_FAILURE) };
         html! {
-            if lab.assignments.can_show_test(&lab.workspace, index, is_met) {
+            if lab.teach.assignments.can_show_test(&lab.workspace, index, is_met) {
                 <button type="button" class="text show-test" data-control={control} disabled={result(lab, index).is_none()}
                     onclick={handle.press(move |lab, _| lab.show_test(index))}>{ label }</button>
             }
@@ -43,12 +43,13 @@ pub(super) fn with_tests(lab: &Lab, handle: &Handle) -> Html {
 
 /// `None` while the design is being tested.
 fn result(lab: &Lab, index: usize) -> Option<&Reached> {
-    lab.assignments.batch(Batch::Own).marks.first()?.judged.as_ref().ok()?.get(index)
+    lab.teach.assignments.batch(Batch::Own).marks.first()?.judged.as_ref().ok()?.get(index)
 }
 
 /// A level shows the previous result, dimmed, until the next arrives. Otherwise its buttons would move after every click.
 fn latest_result(lab: &Lab, index: usize) -> Option<&Reached> {
-    let previous = || lab.assignments.challenge(lab.page())?.own.as_ref()?.judged.as_ref().ok()?.get(index);
+    let previous =
+        || lab.teach.assignments.challenge(lab.page())?.own.as_ref()?.judged.as_ref().ok()?.get(index);
     result(lab, index).or_else(previous)
 }
 
@@ -59,7 +60,7 @@ pub(super) fn item(lab: &Lab, index: usize, controls: Html) -> Html {
     };
     let (result, latest) = (result(lab, index), latest_result(lab, index));
     // A level's card has to be short, and the line below its bar names what is measured.
-    let requirement = goal.requirement().filter(|_| lab.assignments.challenge(lab.page()).is_none());
+    let requirement = goal.requirement().filter(|_| lab.teach.assignments.challenge(lab.page()).is_none());
     html! {
         <li data-reached={result.map(|result| result.holds.to_string())} title={goal.requirement()}>
             { sign(result) }{ assignment.wording(goal) }
@@ -89,7 +90,7 @@ pub(super) fn in_words(lab: &Lab) -> Html {
     html! {
         <>
             <ol class="goals">{ for assignment.terms.goals.iter().map(item) }</ol>
-            if assignment.puzzle().is_none() { <p class="small">{ texts::measured_between(from, to) }{ " " }{ lab.assignments.rules_in_words(lab.page()).join(" ") }</p> }
+            if assignment.puzzle().is_none() { <p class="small">{ texts::measured_between(from, to) }{ " " }{ lab.teach.assignments.rules_in_words(lab.page()).join(" ") }</p> }
         </>
     }
 }

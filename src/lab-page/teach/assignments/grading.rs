@@ -23,13 +23,13 @@ pub(super) fn Grading(HandleProps { handle }: &HandleProps) -> Html {
     let (lab, handle) = (&*handle.read(), &handle.to(To::A));
     use_effect_with(lab.assignment().cloned(), {
         let handle = handle.clone();
-        move |_| handle.act(|lab, _| lab.assignments.recall_submissions(&mut lab.workspace))
+        move |_| handle.act(|lab, _| lab.teach.assignments.recall_submissions(&mut lab.workspace))
     });
     let name = use_memo(lab.assignment().cloned(), |assignment| assignment.as_ref().and_then(title));
     let Some(assignment) = lab.assignment().filter(|_| lab.takes_submissions()) else {
         return html! { <AskForLink handle={handle.clone()} /> };
     };
-    let has_any = lab.assignments.has_submissions();
+    let has_any = lab.teach.assignments.has_submissions();
     html! {
         <div class="task grading">
             <p class="graded-assignment" data-control="graded-assignment">
@@ -39,8 +39,8 @@ pub(super) fn Grading(HandleProps { handle }: &HandleProps) -> Html {
                 { chooser("answers-file", texts::OPEN_FILES, false, handle) }
                 { chooser("answers-folder", texts::OPEN_FOLDER, true, handle) }
                 <textarea rows="1" id="grading" data-control="answers" aria-label={texts::PASTE_SUBMISSIONS} placeholder={texts::PASTE_SUBMISSIONS} value=""
-                    oninput={handle.enter(|lab, _, text| lab.assignments.paste(&mut lab.workspace, text))} />
-                if has_any { { press("marks-clear", texts::CLEAR_GRADES, handle.press(|lab, _| lab.assignments.clear_submissions(&mut lab.workspace.out))) } }
+                    oninput={handle.enter(|lab, _, text| lab.teach.assignments.paste(&mut lab.workspace, text))} />
+                if has_any { { press("marks-clear", texts::CLEAR_GRADES, handle.press(|lab, _| lab.teach.assignments.clear_submissions(&mut lab.workspace.out))) } }
             </div>
             if has_any { { kind_of_export(lab, handle) } }
             if !has_any {
@@ -51,7 +51,7 @@ pub(super) fn Grading(HandleProps { handle }: &HandleProps) -> Html {
                     <h3>{ texts::GRADED_AGAINST }</h3>
                     { goals::in_words(lab) }
                 }
-            } else if let Some(book) = lab.assignments.gradebook() {
+            } else if let Some(book) = lab.teach.assignments.gradebook() {
                 { results::all(lab, &book, handle) }
             } else {
                 { progress(lab, handle) }
@@ -72,12 +72,13 @@ fn title(assignment: &Assignment) -> Option<String> {
 }
 
 fn progress(lab: &Lab, handle: &Handle) -> Html {
-    let (marks, done) = (lab.assignments.batch(Batch::Answers), lab.assignments.grading_progress());
+    let (marks, done) =
+        (lab.teach.assignments.batch(Batch::Answers), lab.teach.assignments.grading_progress());
     html! {
         <>
             <p role="status">{ texts::graded_so_far(marks.marks.len(), marks.of) }</p>
             <progress data-control="grading-progress" max={marks.of.to_string()} value={format!("{done:.1}")} aria-label={texts::GRADING}></progress>
-            if let Some(problem) = lab.assignments.testing_problem() {
+            if let Some(problem) = lab.teach.assignments.testing_problem() {
                 <p class="refused" role="alert">{ problem }</p>
                 <p>{ press("grading-retry", texts::TRY_AGAIN, handle.press(|lab, side| lab.retry_jobs(side))) }</p>
             }
@@ -87,12 +88,12 @@ fn progress(lab: &Lab, handle: &Handle) -> Html {
 
 /// The select stays while the class is graded again, so that it keeps the focus.
 fn kind_of_export(lab: &Lab, handle: &Handle) -> Html {
-    let class = lab.assignments.class();
+    let class = lab.teach.assignments.class();
     let kinds = [("automatic", texts::AUTOMATIC)]
         .into_iter()
         .chain(Site::ALL.map(Site::id).into_iter().zip(texts::EXPORTS));
-    let onchange =
-        handle.enter(|lab, _, id| lab.assignments.choose_export(&mut lab.workspace.out, Site::from_id(&id)));
+    let onchange = handle
+        .enter(|lab, _, id| lab.teach.assignments.choose_export(&mut lab.workspace.out, Site::from_id(&id)));
     html! {
         <p class="exports">
             <label>{ texts::KIND_OF_EXPORT }

@@ -44,7 +44,7 @@ pub(super) fn card(lab: &Lab, challenge: &Challenge, handle: &Handle) -> Html {
             if !is_solved { { for (1..).zip(&level.hints).take(challenge.hints_shown).map(hint) } }
             <p class="exports">
                 if !is_solved && challenge.hints_shown < level.hints.len() {
-                    { link("hint", texts::show_hint(challenge.hints_shown + 1, level.hints.len()), handle.press(|lab, _| lab.assignments.show_hint(&mut lab.workspace.out))) }
+                    { link("hint", texts::show_hint(challenge.hints_shown + 1, level.hints.len()), handle.press(|lab, _| lab.teach.assignments.show_hint(&mut lab.workspace.out))) }
                 }
                 { student::start_over(lab, handle) }
                 if let Some((href, _)) = main_path::after(level).filter(|_| !is_solved) {

@@ -13,7 +13,7 @@ use crate::state::widgets::buttons::press;
 use crate::state::widgets::prelude::*;
 
 pub(super) fn view(lab: &Lab, name: &str, handle: &Handle) -> Html {
-    let (run, opening) = lab.assignments.puzzle_run(&lab.workspace);
+    let (run, opening) = lab.teach.assignments.puzzle_run(&lab.workspace);
     html! {
         <div class="puzzle-and-card">
             <Diagram handle={handle.clone()} name={name.to_owned()} run={run.map(str::to_owned)} {opening} />
@@ -43,7 +43,7 @@ fn Diagram(Props { handle, name, run, opening }: &Props) -> Html {
         let handle = handle.clone();
         move |player: &DiagramPlayer| {
             let link = player.link().unwrap_or_default();
-            handle.act(move |lab, _| lab.assignments.set_puzzle_run(&mut lab.workspace, &link));
+            handle.act(move |lab, _| lab.teach.assignments.set_puzzle_run(&mut lab.workspace, &link));
         }
     };
     use_effect_with((name.clone(), *opening), {
@@ -85,7 +85,7 @@ fn Diagram(Props { handle, name, run, opening }: &Props) -> Html {
             <p class="puzzle-task">{ dialogue.render(&dialogue.current_beat().ask) }</p>
             <p class="exports">
                 <button type="button" data-control="puzzle-undo" disabled={!player.can_undo()} onclick={edit.reform(|_| Press::Undo)}>{ texts::UNDO }</button>
-                { press("puzzle-restart", texts::START_OVER, handle.press(|lab, _| lab.assignments.restart_puzzle(&mut lab.workspace))) }
+                { press("puzzle-restart", texts::START_OVER, handle.press(|lab, _| lab.teach.assignments.restart_puzzle(&mut lab.workspace))) }
             </p>
         </section>
     }

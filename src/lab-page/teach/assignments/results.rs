@@ -38,7 +38,7 @@ fn summary(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
     let squares =
         Status::ALL.into_iter().flat_map(|status| (0..book.count(status)).map(move |_| square(status)));
     let key = |(status, count): (Status, usize)| html! { <span>{ square(status) }{ texts::status_count(status.words(), count) }</span> };
-    let (marks, solved) = (lab.assignments.counted_marks(), book.count(Status::Solved));
+    let (marks, solved) = (lab.teach.assignments.counted_marks(), book.count(Status::Solved));
     let copies = book.rows.iter().filter(|row| row.same_token_as.is_some()).count();
     let is_design = lab.assignment().is_some_and(|assignment| assignment.is_design());
     html! {
@@ -95,14 +95,14 @@ const COUNTED: [&str; 2] = ["last", "best"];
 const KEEP_OR_REPLACE: [&str; 2] = ["keep", "replace"];
 
 fn saving(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
-    let (site, chosen) = (lab.assignments.class().site(), lab.assignments.options());
+    let (site, chosen) = (lab.teach.assignments.class().site(), lab.teach.assignments.options());
     let set = |set: fn(&mut Options, String)| {
         handle.enter(move |lab, _, text| {
-            lab.assignments.change_options(&mut lab.workspace.out, |options| set(options, text));
+            lab.teach.assignments.change_options(&mut lab.workspace.out, |options| set(options, text));
         })
     };
     let save = |is_report| {
-        handle.press(move |lab, _| lab.assignments.save_grades(&mut lab.workspace.out, is_report))
+        handle.press(move |lab, _| lab.teach.assignments.save_grades(&mut lab.workspace.out, is_report))
     };
     let [button, steps] = texts::IMPORTS[site as usize];
     let count =
@@ -140,7 +140,7 @@ fn saving(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
 
 /// Students who need the lecturer's attention come first.
 fn table(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
-    let marks = &lab.assignments.batch(Batch::Answers).marks;
+    let marks = &lab.teach.assignments.batch(Batch::Answers).marks;
     let mut rows: Vec<&Row> = book.rows.iter().collect();
     rows.put_in_order_by_key(|row| (row.status.has_result(), row.remarks.is_empty()));
     let line = |row: &Row| {

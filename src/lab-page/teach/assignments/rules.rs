@@ -9,7 +9,7 @@ use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::options;
 
 pub(super) fn change(lab: &mut Lab, change: &dyn Fn(&mut Terms)) {
-    lab.assignments.change_terms(&mut lab.workspace, change);
+    lab.teach.assignments.change_terms(&mut lab.workspace, change);
 }
 
 pub(super) fn tick_box(
@@ -24,8 +24,8 @@ pub(super) fn tick_box(
 pub(super) fn for_students(lab: &Lab, handle: &Handle) -> Html {
     html! {
         <>
-            <p class="small">{ lab.assignments.rules_in_words(lab.page()).join(" ") }</p>
-            if lab.assignments.has_ignored_faults() {
+            <p class="small">{ lab.teach.assignments.rules_in_words(lab.page()).join(" ") }</p>
+            if lab.teach.assignments.has_ignored_faults() {
                 <p class="small">{ texts::FAULTS_DONT_COUNT }{ " " }{ link("back-to-design", texts::REMOVE_FAULTS, handle.press(|lab, _| lab.return_to_design())) }</p>
             }
         </>
@@ -33,7 +33,7 @@ pub(super) fn for_students(lab: &Lab, handle: &Handle) -> Html {
 }
 
 pub(super) fn outage_steps(lab: &Lab) -> Html {
-    html! { <p class="small instructions" data-control="outage-steps">{ lab.assignments.outage_steps().join("\n") }</p> }
+    html! { <p class="small instructions" data-control="outage-steps">{ lab.teach.assignments.outage_steps().join("\n") }</p> }
 }
 
 pub(super) fn form(lab: &Lab, terms: &Terms, handle: &Handle) -> Html {
@@ -47,7 +47,7 @@ pub(super) fn form(lab: &Lab, terms: &Terms, handle: &Handle) -> Html {
                 <legend>{ texts::STUDENTS_MAY_CHANGE }</legend>
                 { for Permission::OFFERED.map(permission) }
                 if terms.free.is_empty() { <p class="refused">{ texts::NOTHING_IS_FREE }</p> }
-                if !lab.assignments.has_other_cluster(&lab.workspace) { <p class="small">{ texts::MAP_IS_THE_START }</p> }
+                if !lab.teach.assignments.has_other_cluster(&lab.workspace) { <p class="small">{ texts::MAP_IS_THE_START }</p> }
             </fieldset>
             <details data-control="task-rules"><summary>{ texts::MORE_RULES }</summary>{ more_rules(lab, terms, handle) }</details>
             <details data-control="task-outage"><summary>{ texts::SCRIPTED_OUTAGE }</summary>{ outage(lab, terms, handle) }</details>
@@ -112,7 +112,7 @@ fn outage(lab: &Lab, terms: &Terms, handle: &Handle) -> Html {
             <p class="small">{ if terms.outage.is_empty() { texts::HOW_TO_RECORD } else { texts::HOW_TO_USE_OUTAGE } }</p>
             { outage_steps(lab) }
             <p class="exports">
-                { press("outage-record", texts::RECORD_OUTAGE, handle.press(|lab, _| lab.assignments.record_outage(&mut lab.workspace))) }
+                { press("outage-record", texts::RECORD_OUTAGE, handle.press(|lab, _| lab.teach.assignments.record_outage(&mut lab.workspace))) }
                 if !terms.outage.is_empty() { { link("outage-remove", texts::REMOVE_OUTAGE, handle.press(move |lab, _| change(lab, &remove))) } }
             </p>
         </>

@@ -20,7 +20,7 @@ use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::options;
 
 pub(crate) const PANEL: PanelView = PanelView {
-    is_there: |lab| lab.assignment().is_some() && lab.assignments.challenge(lab.page()).is_none(),
+    is_there: |lab| lab.assignment().is_some() && lab.teach.assignments.challenge(lab.page()).is_none(),
     ..PanelView::with_view(Panel::ASSIGNMENT, texts::SETTING_TAB, |handle| {
         super::on_demand::show(|views| views.setting, handle)
     })
@@ -47,7 +47,7 @@ pub(super) fn Setting(HandleProps { handle }: &HandleProps) -> Html {
                 }
             </div>
             <div class="task">
-                { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.assignments.link_for_students(lab.page()), handle) }
+                { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.teach.assignments.link_for_students(lab.page()), handle) }
                 <p class="small">{ texts::LINK_CHANGES }{ " " }{ for local_address_warning(&lab.page().base) }</p>
                 <label>{ texts::INSTRUCTIONS }
                     <textarea rows="2" data-control="task-words" maxlength={WORDS.0.to_string()} value={assignment.terms.words.clone()} oninput={write} />
@@ -76,15 +76,15 @@ fn design_goals(lab: &Lab, assignment: &Assignment, handle: &Handle) -> Html {
     let count = assignment.terms.goals.len();
     html! {
         <>
-            if lab.assignments.has_other_cluster(&lab.workspace) {
+            if lab.teach.assignments.has_other_cluster(&lab.workspace) {
                 <p class="exports">{ texts::MAP_DIFFERS }
-                    { press("task-start", texts::START_FROM_MAP, handle.press(|lab, _| lab.assignments.start_from_map(&mut lab.workspace))) }</p>
+                    { press("task-start", texts::START_FROM_MAP, handle.press(|lab, _| lab.teach.assignments.start_from_map(&mut lab.workspace))) }</p>
             }
             <h3>{ texts::GOALS_AND_VALUES }</h3>
             // Above the list, because a low window shows only the first few goals.
             if count < GOALS { <NewGoal handle={handle.clone()} /> }
             { goals::list(lab, &|index, goal| goal_controls(index, goal, &assignment.terms, handle)) }
-            { guesses(lab.assignments.batch(Batch::Guesses), count, handle) }
+            { guesses(lab.teach.assignments.batch(Batch::Guesses), count, handle) }
         </>
     }
 }
@@ -148,7 +148,7 @@ fn NewGoal(HandleProps { handle }: &HandleProps) -> Html {
             });
             let reset = chosen.setter();
             handle.act(move |lab, _| {
-                if lab.assignments.add_goal(&mut lab.workspace, &goal) {
+                if lab.teach.assignments.add_goal(&mut lab.workspace, &goal) {
                     reset.set(String::new());
                 }
             });
@@ -167,7 +167,7 @@ fn NewGoal(HandleProps { handle }: &HandleProps) -> Html {
                 <label>{ texts::GOAL_IN_WORDS }<input ref={says} type="text" data-control="goal-says" maxlength={most.clone()} /></label>
                 <label>{ texts::GOAL_AS_CONDITION }<input ref={condition} type="text" data-control="goal-condition" maxlength={most} spellcheck="false" /></label>
             }
-            <p class="refused" role="alert" data-control="goal-refused">{ handle.read().assignments.refusal() }</p>
+            <p class="refused" role="alert" data-control="goal-refused">{ handle.read().teach.assignments.refusal() }</p>
         </form>
     }
 }
@@ -178,7 +178,7 @@ fn PuzzleChoice(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
     let Some(assignment) = lab.assignment() else { return Html::default() };
     let all = all.iter().map(|(chapter, name, title)| (*name, texts::puzzle_of_chapter(chapter, title)));
-    let choose = handle.enter(|lab, _, name| lab.assignments.choose_puzzle(&mut lab.workspace, &name));
+    let choose = handle.enter(|lab, _, name| lab.teach.assignments.choose_puzzle(&mut lab.workspace, &name));
     let turn = |terms: &mut Terms| match terms.goals.len() {
         1 => terms.goals.push(puzzles::within_par()),
         _ => terms.goals.truncate(1),
@@ -204,7 +204,7 @@ fn guesses(Marks { marks, of, .. }: &Marks, goals: usize, handle: &Handle) -> Ht
     };
     html! {
         <p>
-            if *of == 0 { { press("task-guess", texts::CAN_IT_BE_SOLVED, handle.press(|lab, _| lab.assignments.try_guessing(&mut lab.workspace.out))) } } else { { says } }
+            if *of == 0 { { press("task-guess", texts::CAN_IT_BE_SOLVED, handle.press(|lab, _| lab.teach.assignments.try_guessing(&mut lab.workspace.out))) } } else { { says } }
         </p>
     }
 }

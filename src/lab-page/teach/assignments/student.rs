@@ -14,15 +14,16 @@ use crate::state::widgets::prelude::*;
 const FORM: &str = "submission";
 
 pub(crate) fn card(lab: &Lab, handle: &Handle) -> Html {
-    let Some(assignment) = lab.assignment().filter(|_| !lab.present.is_on() && !lab.page().is_teaching())
+    let Some(assignment) =
+        lab.assignment().filter(|_| !lab.teach.present.is_on() && !lab.page().is_teaching())
     else {
         return Html::default();
     };
     let handle = &handle.to(To::A);
-    if let Some(test) = lab.assignments.shown_test() {
+    if let Some(test) = lab.teach.assignments.shown_test() {
         return test_run::card(lab, test, handle);
     }
-    if let Some(challenge) = lab.assignments.challenge(lab.page()) {
+    if let Some(challenge) = lab.teach.assignments.challenge(lab.page()) {
         return level::card(lab, challenge, handle);
     }
     html! {
@@ -43,7 +44,7 @@ pub(crate) fn card(lab: &Lab, handle: &Handle) -> Html {
 
 pub(super) fn start_over(lab: &Lab, handle: &Handle) -> Html {
     html! {
-        if !lab.assignments.is_at_start(&lab.workspace) { { link("task-restart", texts::START_OVER, handle.press(|lab, _| lab.start_over())) } }
+        if !lab.teach.assignments.is_at_start(&lab.workspace) { { link("task-restart", texts::START_OVER, handle.press(|lab, _| lab.start_over())) } }
     }
 }
 
@@ -55,14 +56,15 @@ fn show_form(event: Event) {
 }
 
 fn submission(lab: &Lab, handle: &Handle) -> Html {
-    let draft = lab.assignments.draft();
+    let draft = lab.teach.assignments.draft();
     let name = |lab: &mut Lab, _, name| {
-        lab.assignments.change_draft(&mut lab.workspace.out, |draft| draft.name = name);
+        lab.teach.assignments.change_draft(&mut lab.workspace.out, |draft| draft.name = name);
     };
     let explain = handle.enter(|lab, _, text| {
-        lab.assignments.change_draft(&mut lab.workspace.out, |draft| draft.explanation = text);
+        lab.teach.assignments.change_draft(&mut lab.workspace.out, |draft| draft.explanation = text);
     });
-    let is_unsolved = lab.assignments.batch(Batch::Own).marks.first().is_some_and(|own| !own.is_solved());
+    let is_unsolved =
+        lab.teach.assignments.batch(Batch::Own).marks.first().is_some_and(|own| !own.is_solved());
     html! {
         <details id={FORM} data-control="hand-in" ontoggle={show_form}>
             <summary>{ texts::GET_TOKEN }</summary>
@@ -70,7 +72,7 @@ fn submission(lab: &Lab, handle: &Handle) -> Html {
             { words_field(handle, ("student", texts::NAME_OR_NUMBER.to_owned(), &draft.name), name) }
             <textarea rows="3" data-control="explanation" aria-label={texts::EXPLAIN} placeholder={texts::EXPLAIN}
                 maxlength={EXPLANATION.to_string()} value={draft.explanation.clone()} oninput={explain} />
-            if let Some(token) = lab.assignments.own_token() {
+            if let Some(token) = lab.teach.assignments.own_token() {
                 { to_copy("token", texts::YOUR_TOKEN, token, handle) }
             } else if draft.name.trim().is_empty() {
                 <p class="small token-space">{ texts::NAME_FIRST }</p>

@@ -20,7 +20,7 @@ use crate::state::widgets::translate_unless_number;
 pub(crate) fn Strip(HandleProps { handle }: &HandleProps) -> Html {
     let explains = use_state_eq(|| false);
     let lab = &*handle.read();
-    let Some((scene, guide)) = lab.guided.current(&lab.workspace) else {
+    let Some((scene, guide)) = lab.teach.guided.current(&lab.workspace) else {
         return html! {
             <section class="strip" aria-label={texts::SCENE}><div class="talk"><p class="say">{ texts::LOADING }</p></div></section>
         };
@@ -39,7 +39,7 @@ pub(crate) fn Strip(HandleProps { handle }: &HandleProps) -> Html {
         .into_iter()
         .filter(|one| (!is_part || one.press != Press::Next) && !is_in_column(one));
     let name = if scene.example.is_empty() { format!("({})", scene.terms) } else { scene.example.clone() };
-    let (chart, table) = (lab.guided.plot(&lab.workspace), scene.table.as_deref());
+    let (chart, table) = (lab.teach.guided.plot(&lab.workspace), scene.table.as_deref());
     html! {
         <section class="strip" aria-label={scene.title.clone()} data-lesson={scene.slug.clone()}>
             if scene.beats.iter().any(|beat| beat.column.is_some()) { { column::view(lab, scene, guide, handle) } }

@@ -29,18 +29,18 @@ pub(super) fn Part(HandleProps { handle }: &HandleProps) -> Html {
         }
     });
     let lab = &*handle.read();
-    let current = lab.guided.current(&lab.workspace).filter(|_| *is_resumed);
+    let current = lab.teach.guided.current(&lab.workspace).filter(|_| *is_resumed);
     let dialogue = current.map(|(scene, guide)| guide.dialogue(scene));
     let step = dialogue.as_ref().map(|dialogue| {
         format!("step {} {} {}", dialogue.beat + 1, dialogue.scene.beats.len(), can_go_back(&lab.workspace))
     });
     let prediction = dialogue.as_ref().map(|dialogue| format!("prediction {}", dialogue.prediction()));
-    let version = (*is_resumed && !lab.is_holding()).then(|| lab.guided.place_version(&lab.workspace));
+    let version = (*is_resumed && !lab.is_holding()).then(|| lab.teach.guided.place_version(&lab.workspace));
     use_effect_with(version, {
         let handle = handle.clone();
         move |version| {
             let lab = handle.read();
-            if let Some(place) = version.as_ref().and_then(|_| lab.guided.place(&lab.workspace)) {
+            if let Some(place) = version.as_ref().and_then(|_| lab.teach.guided.place(&lab.workspace)) {
                 tell(&format!("place {place}"));
             }
         }
@@ -59,6 +59,7 @@ pub(super) fn Part(HandleProps { handle }: &HandleProps) -> Html {
 /// The address of the scene's run in the lab, relative to the site's root.
 pub(super) fn run_path(lab: &Lab) -> String {
     let asked = lab
+        .teach
         .guided
         .current(&lab.workspace)
         .and_then(|(scene, guide)| lab_route(scene, guide, lab.run(Side::A)));
@@ -86,15 +87,15 @@ fn commands(handle: Handle, is_resumed: UseStateSetter<bool>) -> EventListener {
         let is_own = message.source().map(JsCast::unchecked_into) == scene_page();
         let text = message.data().as_string().filter(|_| is_own).unwrap_or_default();
         match text.split(' ').collect::<Vec<_>>()[..] {
-            ["previous-step"] => handle.act(|lab, _| lab.guided.previous_step(&mut lab.workspace)),
-            ["start-over"] => handle.act(|lab, _| lab.guided.start_over(&mut lab.workspace)),
+            ["previous-step"] => handle.act(|lab, _| lab.teach.guided.previous_step(&mut lab.workspace)),
+            ["start-over"] => handle.act(|lab, _| lab.teach.guided.start_over(&mut lab.workspace)),
             ["next-step"] => handle.act(|lab, _| next_step(lab)),
             ["resume", is_revisit, was_at_end, place] => {
                 let (is_revisit, was_at_end) = (is_revisit == "true", was_at_end == "true");
                 let place = place.to_owned();
                 handle.act(move |lab, _| {
-                    lab.guided.resume(&mut lab.workspace, &place, is_revisit);
-                    let current = lab.guided.current(&lab.workspace);
+                    lab.teach.guided.resume(&mut lab.workspace, &place, is_revisit);
+                    let current = lab.teach.guided.current(&lab.workspace);
                     if was_at_end && current.is_some_and(|(scene, guide)| guide.dialogue(scene).is_over()) {
                         show_takeaway(lab);
                     }
@@ -107,7 +108,7 @@ fn commands(handle: Handle, is_resumed: UseStateSetter<bool>) -> EventListener {
 }
 
 fn next_step(lab: &mut Lab) {
-    let Some((scene, guide)) = lab.guided.current(&lab.workspace) else { return };
+    let Some((scene, guide)) = lab.teach.guided.current(&lab.workspace) else { return };
     let press = {
         let dialogue = guide.dialogue(scene);
         let buttons = dialogue.buttons(Vec::new());

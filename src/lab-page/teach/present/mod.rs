@@ -20,7 +20,7 @@ use crate::state::widgets::icons::{Icon, button};
 use crate::state::widgets::prelude::*;
 
 pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<fn(&mut Lab, Side)> {
-    let (presents, prepares) = (lab.present.is_on(), lab.present.is_preparing());
+    let (presents, prepares) = (lab.teach.present.is_on(), lab.teach.present.is_preparing());
     if lab.page().help || !(presents || prepares) {
         return None;
     }
@@ -29,63 +29,75 @@ pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<f
     key.find(|sign| -> Option<fn(&mut Lab, Side)> {
         match sign {
             // A clicker has no other way to close the QR code.
-            "Escape" | "PageDown" | "PageUp" if lab.present.shared().is_some() => {
-                Some(|lab, _| lab.present.close_sharing())
+            "Escape" | "PageDown" | "PageUp" if lab.teach.present.shared().is_some() => {
+                Some(|lab, _| lab.teach.present.close_sharing())
             }
-            _ if lab.present.shared().is_some() => None,
-            "s" if presents && !types => Some(|lab, _| lab.present.share_current(&mut lab.workspace)),
+            _ if lab.teach.present.shared().is_some() => None,
+            "s" if presents && !types => Some(|lab, _| lab.teach.present.share_current(&mut lab.workspace)),
             "PageDown" if presents => Some(|lab, _| lab.advance_slide()),
             "PageUp" if presents => Some(|lab, _| lab.rewind_slide()),
-            "b" | "." if presents && !types => Some(|lab, _| lab.present.toggle_black(&mut lab.workspace)),
+            "b" | "." if presents && !types => {
+                Some(|lab, _| lab.teach.present.toggle_black(&mut lab.workspace))
+            }
             "1" if presents && !types => Some(|lab, _| count_hands(lab, Some(0))),
             "2" if presents && !types => Some(|lab, _| count_hands(lab, Some(1))),
             "3" if presents && !types => Some(|lab, _| count_hands(lab, Some(2))),
-            "4" if lab.present.is_scene_shown() => Some(|lab, _| count_hands(lab, Some(3))),
-            "5" if lab.present.is_scene_shown() => Some(|lab, _| count_hands(lab, Some(4))),
-            "0" if presents && !types && lab.present.showing().tally != [0; ANSWERS] => {
+            "4" if lab.teach.present.is_scene_shown() => Some(|lab, _| count_hands(lab, Some(3))),
+            "5" if lab.teach.present.is_scene_shown() => Some(|lab, _| count_hands(lab, Some(4))),
+            "0" if presents && !types && lab.teach.present.showing().tally != [0; ANSWERS] => {
                 Some(|lab, _| count_hands(lab, None))
             }
-            "F5" if presents => Some(|lab, _| lab.present.restart_entry(&mut lab.workspace, &mut lab.guided)),
-            "PageDown" if lab.present.is_from_link() && lab.present.draft().is_none() => Some(|lab, _| {
-                lab.with_slides(|lab| lab.present.resume_list(&mut lab.workspace, &mut lab.guided));
-            }),
+            "F5" if presents => {
+                Some(|lab, _| lab.teach.present.restart_entry(&mut lab.workspace, &mut lab.teach.guided))
+            }
+            "PageDown" if lab.teach.present.is_from_link() && lab.teach.present.draft().is_none() => {
+                Some(|lab, _| {
+                    lab.with_slides(|lab| {
+                        lab.teach.present.resume_list(&mut lab.workspace, &mut lab.teach.guided)
+                    });
+                })
+            }
             "F5" => Some(|lab, _| {
-                lab.with_slides(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided));
+                lab.with_slides(|lab| {
+                    lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided)
+                });
             }),
             // The menu closes first.
             "Escape" if lab.maps[Side::A].menu().is_some() => None,
-            "Escape" if presents => Some(|lab, _| lab.present.leave(&mut lab.workspace)),
+            "Escape" if presents => Some(|lab, _| lab.teach.present.leave(&mut lab.workspace)),
             // The lab needs Escape for its own menus, and the changes aren't saved yet.
-            "Escape" if lab.present.draft().is_some() => None,
-            "Escape" if lab.share.card().is_none() => Some(|lab, _| lab.present.toggle_preparing()),
+            "Escape" if lab.teach.present.draft().is_some() => None,
+            "Escape" if lab.teach.share.card().is_none() => {
+                Some(|lab, _| lab.teach.present.toggle_preparing())
+            }
             _ => None,
         }
     })
 }
 
 fn count_hands(lab: &mut Lab, answer: Option<usize>) {
-    lab.present.count_hands(&mut lab.workspace, &mut lab.guided, answer);
+    lab.teach.present.count_hands(&mut lab.workspace, &mut lab.teach.guided, answer);
 }
 
 #[component]
 pub(crate) fn PresentView(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
-    let view = match &lab.present {
+    let view = match &lab.teach.present {
         present if present.is_on() => html! { <>{ bar(lab, handle) }{ scene::frame(lab, handle) }</> },
         present if present.is_preparing() => editor::view(lab, handle),
         _ => html! {},
     };
-    html! { <>{ view }if let Some(link) = lab.present.shared() { <sharing::Dialog handle={handle.clone()} link={link.clone()} /> }</> }
+    html! { <>{ view }if let Some(link) = lab.teach.present.shared() { <sharing::Dialog handle={handle.clone()} link={link.clone()} /> }</> }
 }
 
 fn bar(lab: &Lab, handle: &Handle) -> Html {
-    let present = &lab.present;
+    let present = &lab.teach.present;
     let (at, question) = (present.at(), present.question());
     let title = present.entry().map_or(&lab.shown_run().session.scenario().title, |entry| &entry.title);
     let is_done = lab.is_slide_done();
     let is_last = is_done && present.next_run().is_none();
     let (step, is_scene) =
-        (["hidden", "asked", "revealed"][present.step() as usize], lab.present.is_scene_shown());
+        (["hidden", "asked", "revealed"][present.step() as usize], lab.teach.present.is_scene_shown());
     let forward = match present.step() {
         _ if present.showing().is_live => texts::BACK_TO_THE_LESSON,
         _ if is_last => texts::THE_END,
@@ -112,25 +124,25 @@ fn bar(lab: &Lab, handle: &Handle) -> Html {
                 if let Some(at) = at { <span class="present-place">{ texts::place_of(at + 1, present.list().len()) }</span> }
             </h1>
             if !is_student && present.step() == Step::Hidden && !present.has_bet() && present.kind() == Kind::Runs {
-                { words_field(handle, ("present-question", texts::QUESTION.to_owned(), question), move |lab, _, text| lab.present.set_question(&mut lab.workspace.out, at, &text)) }
+                { words_field(handle, ("present-question", texts::QUESTION.to_owned(), question), move |lab, _, text| lab.teach.present.set_question(&mut lab.workspace.out, at, &text)) }
             }
             <div class="present-keys">
-                if is_detailed { { toggle("present-controls", texts::CONTROLS, has_controls, handle.press(|lab, _| lab.present.toggle_controls())) } }
-                { for other.map(|view| press("present-view", texts::VIEW_NAMES[view as usize], handle.press(|lab, _| lab.present.toggle_view()))) }
+                if is_detailed { { toggle("present-controls", texts::CONTROLS, has_controls, handle.press(|lab, _| lab.teach.present.toggle_controls())) } }
+                { for other.map(|view| press("present-view", texts::VIEW_NAMES[view as usize], handle.press(|lab, _| lab.teach.present.toggle_view()))) }
                 <button type="button" data-control="present-back" disabled={is_start} onclick={handle.press(|lab, _| lab.rewind_slide())}>{ texts::BACK }</button>
                 <button type="button" class={classes!("present-next", (!is_last).then_some("primary"))} data-control="present-next" disabled={is_last} aria-disabled={present.is_guarded().then_some("true")}
                     onclick={handle.press(|lab, _| lab.advance_slide())}>{ forward }</button>
                 if !is_student {
-                    { button(Icon::SHARE, texts::SHARE_THIS_SLIDE, "present-share", false, handle.press(|lab, _| lab.present.share_current(&mut lab.workspace))) }
-                    { press("present-blank", texts::BLACK, handle.press(|lab, _| lab.present.toggle_black(&mut lab.workspace))) }
+                    { button(Icon::SHARE, texts::SHARE_THIS_SLIDE, "present-share", false, handle.press(|lab, _| lab.teach.present.share_current(&mut lab.workspace))) }
+                    { press("present-blank", texts::BLACK, handle.press(|lab, _| lab.teach.present.toggle_black(&mut lab.workspace))) }
                     { press("present-fullscreen", texts::FULL_SCREEN, handle.press(|lab, _| lab.workspace.out.push(Effect::FullScreen))) }
                 }
-                { press("present-leave", texts::EXIT, handle.press(|lab, _| lab.present.leave(&mut lab.workspace))) }
+                { press("present-leave", texts::EXIT, handle.press(|lab, _| lab.teach.present.leave(&mut lab.workspace))) }
             </div>
             // A caption takes the question's place above the answers.
-            if (is_scene || present.has_bet() && lab.present.shown_caption(&lab.workspace).is_some()) && !question.is_empty() { <p class="present-says">{ question }</p> }
+            if (is_scene || present.has_bet() && lab.teach.present.shown_caption(&lab.workspace).is_some()) && !question.is_empty() { <p class="present-says">{ question }</p> }
             if present.is_blank() {
-                <button type="button" class="present-black" data-control="present-unblank" aria-label={texts::UNBLANK} onclick={handle.press(|lab, _| lab.present.toggle_black(&mut lab.workspace))}></button>
+                <button type="button" class="present-black" data-control="present-unblank" aria-label={texts::UNBLANK} onclick={handle.press(|lab, _| lab.teach.present.toggle_black(&mut lab.workspace))}></button>
             }
         </section>
     }

@@ -10,10 +10,10 @@ use web_sys::{Element, MessageEvent, Window};
 use crate::state::widgets::prelude::*;
 
 pub(super) fn frame(lab: &Lab, handle: &Handle) -> Html {
-    match lab.present.kind() {
+    match lab.teach.present.kind() {
         // Changing the iframe's address would add an entry to the browser's history.
         Kind::Scene(_) => {
-            html! { <div class="wall-scene"><Frame key={lab.present.entries_shown()} handle={handle.clone()} /></div> }
+            html! { <div class="wall-scene"><Frame key={lab.teach.present.entries_shown()} handle={handle.clone()} /></div> }
         }
         _ => Html::default(),
     }
@@ -32,7 +32,7 @@ fn Frame(HandleProps { handle }: &HandleProps) -> Html {
                 match action_for(&word) {
                     Some(what) => handle.act(what),
                     None => handle.act(move |lab, _| {
-                        lab.present.show_as_guided(&mut lab.workspace, &mut lab.guided, &word);
+                        lab.teach.present.show_as_guided(&mut lab.workspace, &mut lab.teach.guided, &word);
                     }),
                 }
             });
@@ -40,7 +40,7 @@ fn Frame(HandleProps { handle }: &HandleProps) -> Html {
         }
     });
     let lab = handle.read();
-    use_effect_with(lab.present.showing().scene_keys.clone(), {
+    use_effect_with(lab.teach.present.showing().scene_keys.clone(), {
         let frame = frame.clone();
         move |keys| {
             let Some(scene_window) = scene_window(&frame) else { return };
@@ -50,7 +50,7 @@ fn Frame(HandleProps { handle }: &HandleProps) -> Html {
             }
         }
     });
-    let Some(slide) = lab.present.entry() else { return Html::default() };
+    let Some(slide) = lab.teach.present.entry() else { return Html::default() };
     html! { <iframe ref={frame} name="netsplit-wall" title={slide.title.clone()} src={list::address(slide)} /> }
 }
 
@@ -61,17 +61,17 @@ fn scene_window(frame: &NodeRef) -> Option<Window> {
 
 fn action_for(word: &str) -> Option<fn(&mut Lab, Side)> {
     Some(match word {
-        "ready" => |lab, _| lab.present.on_scene_loaded(&mut lab.workspace, &mut lab.guided),
-        "through" => |lab, _| lab.present.set_scene_finished(true),
-        "playing" => |lab, _| lab.present.set_scene_finished(false),
-        "begun" => |lab, _| lab.present.set_scene_begun(true),
-        "at-start" => |lab, _| lab.present.set_scene_begun(false),
+        "ready" => |lab, _| lab.teach.present.on_scene_loaded(&mut lab.workspace, &mut lab.teach.guided),
+        "through" => |lab, _| lab.teach.present.set_scene_finished(true),
+        "playing" => |lab, _| lab.teach.present.set_scene_finished(false),
+        "begun" => |lab, _| lab.teach.present.set_scene_begun(true),
+        "at-start" => |lab, _| lab.teach.present.set_scene_begun(false),
         "PageDown" => |lab, _| lab.advance_slide(),
         "PageUp" => |lab, _| lab.rewind_slide(),
-        "s" => |lab, _| lab.present.share_current(&mut lab.workspace),
-        "F5" => |lab, _| lab.present.restart_entry(&mut lab.workspace, &mut lab.guided),
-        "Escape" => |lab, _| lab.present.leave(&mut lab.workspace),
-        "b" | "B" | "." => |lab, _| lab.present.toggle_black(&mut lab.workspace),
+        "s" => |lab, _| lab.teach.present.share_current(&mut lab.workspace),
+        "F5" => |lab, _| lab.teach.present.restart_entry(&mut lab.workspace, &mut lab.teach.guided),
+        "Escape" => |lab, _| lab.teach.present.leave(&mut lab.workspace),
+        "b" | "B" | "." => |lab, _| lab.teach.present.toggle_black(&mut lab.workspace),
         _ => return None,
     })
 }

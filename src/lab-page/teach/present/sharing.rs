@@ -26,7 +26,7 @@ pub(super) fn Dialog(Props { handle, link: Link { address, title } }: &Props) ->
     });
     let code = use_memo(address.clone(), |address| code(address).ok());
     let about_code = code.as_ref().as_ref().map_or(texts::TOO_LONG_FOR_A_CODE, |code| &code.words);
-    let close = handle.on(|lab, _, ()| lab.present.close_sharing());
+    let close = handle.on(|lab, _, ()| lab.teach.present.close_sharing());
     let select = |event: MouseEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     html! {
         <dialog class="student-link" ref={dialog} aria-label={texts::LINK_FOR_STUDENTS} onclose={close.reform(|_| ())}>

@@ -17,7 +17,7 @@ fn link(seed: u64) -> String {
 #[test]
 fn the_panel_and_the_presentation_are_drawn_at_every_step() {
     let mut lab = page("");
-    lab.present.toggle_preparing();
+    lab.teach.present.toggle_preparing();
     let draw = |lab: &mut Lab, of: &'static str, run: &str, has: &str| {
         let (drawn, html) = picture(std::mem::replace(lab, page("")), of);
         *lab = drawn;
@@ -25,25 +25,25 @@ fn the_panel_and_the_presentation_are_drawn_at_every_step() {
         assert!(html.contains(has), "{of} {run}: {html}");
     };
     draw(&mut lab, "present", "panel", texts::LIST_EMPTY);
-    lab.present.add_address(&mut lab.workspace.out, Ok(link(11)));
-    lab.present.add_address(&mut lab.workspace.out, Ok(link(12)));
-    lab.present.set_title(&mut lab.workspace.out, 0, "First");
-    lab.present.set_question(&mut lab.workspace.out, Some(0), "What will happen?");
+    lab.teach.present.add_address(&mut lab.workspace.out, Ok(link(11)));
+    lab.teach.present.add_address(&mut lab.workspace.out, Ok(link(12)));
+    lab.teach.present.set_title(&mut lab.workspace.out, 0, "First");
+    lab.teach.present.set_question(&mut lab.workspace.out, Some(0), "What will happen?");
     draw(&mut lab, "present", "list", "Question 2");
-    lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided));
+    lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided));
     draw(&mut lab, "present", "hidden", "1 of 2");
     draw(&mut lab, "hidden", "hidden", "The results are hidden.");
-    lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided));
+    lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided));
     draw(&mut lab, "present", "asked", "Reveal");
     draw(&mut lab, "hidden", "asked", "What will happen?");
-    lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided));
+    lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided));
     draw(&mut lab, "present", "revealed", ">Next<");
-    assert!(lab.present.shows_question());
+    assert!(lab.teach.present.shows_question());
     draw(&mut lab, "hidden", "revealed", "What will happen?");
-    lab.present.toggle_black(&mut lab.workspace);
+    lab.teach.present.toggle_black(&mut lab.workspace);
     draw(&mut lab, "present", "blank", "present-black");
     for _ in 0..3 {
-        lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided));
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided));
     }
     draw(&mut lab, "present", "end", "The end");
 }

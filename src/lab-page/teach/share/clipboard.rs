@@ -17,7 +17,7 @@ use crate::state::widgets::prelude::*;
 
 /// Call it directly from the click, because Safari refuses to copy at any later time.
 pub(super) fn copy_picture(handle: &Handle) {
-    let Some(address) = handle.read().share.card().map(|card| card.address.clone()) else { return };
+    let Some(address) = handle.read().teach.share.card().map(|card| card.address.clone()) else { return };
     let picture = Rc::new(handle.look(|lab, side| lab.shared_picture(side, svg)));
     let clipboard = window().navigator().clipboard();
     let written = item(picture, &address).map(|item| clipboard.write(&Array::of1(&item)));
@@ -41,7 +41,7 @@ pub(super) fn copy_picture(handle: &Handle) {
                 let picture = lab.shared_picture(side, svg);
                 lab.workspace.out.push(picture.save(".png"));
             }
-            lab.share.report_picture(&mut lab.workspace, copied);
+            lab.teach.share.report_picture(&mut lab.workspace, copied);
         });
     });
 }

@@ -38,12 +38,12 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
         field.select();
     });
     let lab = handle.read();
-    let Some(card) = lab.share.card() else { return html! {} };
+    let Some(card) = lab.teach.share.card() else { return html! {} };
     html! {
         <section class="share" role="dialog" aria-label={texts::SHARE_THIS_RUN}>
             <div class="share-head">
                 <h2>{ texts::SHARE_THIS_RUN }</h2>
-                { closer(Some("share-close"), handle.press(|lab, _| lab.share.close())) }
+                { closer(Some("share-close"), handle.press(|lab, _| lab.teach.share.close())) }
             </div>
             <section class="share-part" aria-label={texts::LINK}>
                 <p role="status">{ card.said }</p>
@@ -64,7 +64,7 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
                             { squares(code) }
                             <div>
                                 <p class="small">{ code.words.clone() }</p>
-                                { press("show-code", texts::SHOW_FULL_SCREEN, handle.press(|lab, _| lab.share.show_code(true))) }
+                                { press("show-code", texts::SHOW_FULL_SCREEN, handle.press(|lab, _| lab.teach.share.show_code(true))) }
                             </div>
                         </div>
                     },
@@ -83,14 +83,14 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
                     { for Lock::ALL.into_iter().map(|lock| html! {
                         <label class="check" key={lock.id()}>
                             <input type="checkbox" data-control={format!("lock-{}", lock.id())} checked={card.locks.contains(&lock)}
-                                onchange={handle.on(move |lab, side, _| lab.share.toggle_lock(&lab.workspace.runs[side], &lab.workspace.page, lock))} />
+                                onchange={handle.on(move |lab, side, _| lab.teach.share.toggle_lock(&lab.workspace.runs[side], &lab.workspace.page, lock))} />
                             <span>{ texts::lock(title(lock)) }</span>
                         </label>
                     }) }
                 </details>
             }
             { downloads(handle) }
-            if lab.page().has_tools() && !lab.present.is_on() {
+            if lab.page().has_tools() && !lab.teach.present.is_on() {
                 <p class="exports">{ press("share-slide", texts::ADD_AS_SLIDE, handle.press(add_as_slide)) }</p>
             }
             if card.showing { <FullScreenCode handle={handle.clone()} /> }
@@ -99,9 +99,9 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
 }
 
 fn add_as_slide(lab: &mut Lab, _: Side) {
-    lab.share.close();
-    lab.present.set_preparing(true);
-    lab.present.add_open_run(&mut lab.workspace, &lab.guided);
+    lab.teach.share.close();
+    lab.teach.present.set_preparing(true);
+    lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided);
 }
 
 fn copy(handle: &Handle, text: &str) -> Callback<MouseEvent> {
@@ -113,7 +113,7 @@ fn embed(lab: &Lab, card: &Card, snippet: &str, handle: &Handle) -> Html {
     let host = card.embed.host;
     let choose = handle.on(|lab, _, name: String| {
         let host = Host::ALL.into_iter().find(|host| host.name() == name);
-        lab.share.choose_embed(|embed| embed.host = host.unwrap_or_default());
+        lab.teach.share.choose_embed(|embed| embed.host = host.unwrap_or_default());
     });
     let field = |control: &'static str, label: &'static str, text: String| {
         html! {
@@ -125,7 +125,7 @@ fn embed(lab: &Lab, card: &Card, snippet: &str, handle: &Handle) -> Html {
         html! {
             <label class="check">
                 <input type="checkbox" data-control={control} checked={card.embed.view == view}
-                    onchange={handle.on(move |lab, _, _| lab.share.choose_embed(|embed| embed.toggle(view)))} />
+                    onchange={handle.on(move |lab, _, _| lab.teach.share.choose_embed(|embed| embed.toggle(view)))} />
                 <span>{ label }</span>
             </label>
         }
@@ -206,9 +206,9 @@ fn FullScreenCode(HandleProps { handle }: &HandleProps) -> Html {
         let _ = dialog.show_modal();
     });
     let lab = handle.read();
-    let Some(card) = lab.share.card() else { return html! {} };
+    let Some(card) = lab.teach.share.card() else { return html! {} };
     let Ok(code) = card.code() else { return html! {} };
-    let hide = handle.on(|lab, _, ()| lab.share.show_code(false));
+    let hide = handle.on(|lab, _, ()| lab.teach.share.show_code(false));
     let closed = hide.reform(|event: Event| event.stop_propagation());
     html! {
         <dialog class="share-wall" ref={dialog} aria-label={texts::QR_CODE_OF_LINK} onclose={closed}>

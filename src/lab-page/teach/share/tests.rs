@@ -11,12 +11,12 @@ use crate::shell::tests::{TestWorkers, fresh, keep, page, picture, play};
 fn shared() -> Lab {
     let mut lab = fresh();
     play(&mut lab, 50);
-    lab.share.open(&mut lab.workspace);
+    lab.teach.share.open(&mut lab.workspace);
     lab
 }
 
 fn card(lab: &Lab) -> &Card {
-    lab.share.card().as_ref().expect("the card is open")
+    lab.teach.share.card().as_ref().expect("the card is open")
 }
 
 #[test]
@@ -39,19 +39,19 @@ fn the_card_says_what_became_of_the_link() {
         (lab, html) = draw(lab, name);
         assert!(html.contains(said), "{name}");
     }
-    lab.share.show_code(true);
-    lab.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Time);
+    lab.teach.share.show_code(true);
+    lab.teach.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Time);
     assert!(!card(&lab).showing, "another link has another code");
     (lab, _) = draw(lab, "code");
-    lab.share.show_code(true);
+    lab.teach.share.show_code(true);
     let (mut lab, html) = draw(lab, "wall");
     assert!(html.contains("share-wall"));
     for is_left in [true, false] {
-        lab.share.close();
-        assert_eq!(lab.share.card().is_some(), is_left, "the code goes before the card");
+        lab.teach.share.close();
+        assert_eq!(lab.teach.share.card().is_some(), is_left, "the code goes before the card");
     }
     lab.apply(|lab| side_by_side::start(&mut lab.workspace));
-    lab.share.open(&mut lab.workspace);
+    lab.teach.share.open(&mut lab.workspace);
     let (_, html) = draw(lab, "pair");
     assert!(!html.contains("share-embed") && html.contains("both runs side by side"));
 }
@@ -61,20 +61,20 @@ fn adding_and_removing_a_lock_restores_the_link() {
     let mut lab = shared();
     let free = card(&lab).address.clone();
     lab.report_copy(&free, true);
-    lab.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Time);
+    lab.teach.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Time);
     let shared = link::decode(&card(&lab).address).expect("it opens");
     assert_eq!(shared.scenario.locked, [Lock::Time].into());
     assert!(lab.run(Side::A).locks().is_empty(), "the run at hand stays free");
     assert!(!card(&lab).said.contains("clipboard"), "another link than the one that was copied");
-    lab.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Time);
+    lab.teach.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Time);
     assert_eq!(card(&lab).address, free);
 }
 
 #[test]
 fn locks_are_listed_with_a_way_to_unlock() {
     let mut lab = shared();
-    lab.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Time);
-    lab.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Move);
+    lab.teach.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Time);
+    lab.teach.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Move);
     let hash = card(&lab).address.split_once('#').expect("it has a fragment").1.to_owned();
     let (lab, html) = picture(page(&hash), "locked");
     keep("locked", "time", &html);

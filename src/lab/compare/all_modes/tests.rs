@@ -29,10 +29,10 @@ fn reports_from_before_a_gesture_are_ignored_and_a_cell_opens_its_own_run() {
     for (reports, rows) in [(outdated, 0), (reports(&mut lab), 8)] {
         assert!(!reports.is_empty());
         reports.into_iter().for_each(|report| lab.on_report(JobQueue::AllModes, report));
-        assert_eq!(lab.all_modes.current_rows(&lab.workspace), rows);
+        assert_eq!(lab.compare.all_modes.current_rows(&lab.workspace), rows);
     }
-    assert!(reports(&mut lab).is_empty() && lab.all_modes.table.has_own_faults);
-    let [_, measured] = lab.all_modes.table.rows[2].runs.clone().unwrap();
+    assert!(reports(&mut lab).is_empty() && lab.compare.all_modes.table.has_own_faults);
+    let [_, measured] = lab.compare.all_modes.table.rows[2].runs.clone().unwrap();
     let scenario = link::decode(&measured.link).unwrap().scenario;
     lab.apply(|lab| adopt(&mut lab.workspace, Side::A, 2));
     assert_eq!(lab.run(Side::A).session.scenario().protocol, scenario.protocol);
@@ -48,7 +48,7 @@ fn colours_follow_the_numbers_and_the_picture_and_the_link_follow_the_columns() 
     for report in reports(&mut lab) {
         lab.on_report(JobQueue::AllModes, report);
     }
-    let modes = &lab.all_modes;
+    let modes = &lab.compare.all_modes;
     let runs = |id| modes.table.rows.iter().find(|row| row.mode == id).unwrap().runs.as_ref().unwrap();
     let slowest = Column::Write.value(&runs("synchronous")[0]).unwrap();
     for [healthy, _] in modes.table.rows.iter().flat_map(|row| &row.runs) {
@@ -64,11 +64,14 @@ fn colours_follow_the_numbers_and_the_picture_and_the_link_follow_the_columns() 
     let remark = modes.remark(&runs("one")[1], Column::Lost).expect("it overwrites writes");
 
     for shows_all in [false, true] {
-        lab.apply(|lab| lab.all_modes.shows_all_columns = shows_all);
+        lab.apply(|lab| lab.compare.all_modes.shows_all_columns = shows_all);
         let svg = lab.shared_picture(Side::A, |_, _, _| String::new()).svg;
         assert_eq!(svg.matches("rx=\"3\"").count(), 8 * if shows_all { 12 } else { 5 });
         assert_eq!(svg.contains(&remark), !shows_all);
         let address = lab.workspace.address().unwrap();
-        assert_eq!(page(&address[address.find('#').unwrap()..]).all_modes.shows_all_columns, shows_all);
+        assert_eq!(
+            page(&address[address.find('#').unwrap()..]).compare.all_modes.shows_all_columns,
+            shows_all
+        );
     }
 }

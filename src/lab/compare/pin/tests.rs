@@ -24,18 +24,18 @@ use crate::teach::share::embed::whole_page;
 
 fn pin(lab: &mut Lab, name: &str) {
     lab.workspace.page.panel = Some(Panel::SETUP);
-    lab.pin.touch(&lab.workspace.runs[Side::A], name);
-    assert!(lab.pin.is_offered(&lab.workspace, name), "{name}");
-    lab.apply(|lab| lab.pin.pin(&mut lab.workspace));
+    lab.compare.pin.touch(&lab.workspace.runs[Side::A], name);
+    assert!(lab.compare.pin.is_offered(&lab.workspace, name), "{name}");
+    lab.apply(|lab| lab.compare.pin.pin(&mut lab.workspace));
     assert_eq!((pinned(lab).as_deref(), lab.page().panel), (Some(name), None));
 }
 
 fn pinned(lab: &Lab) -> Option<String> {
-    lab.pin.slider(&lab.workspace).and(lab.pin.name.clone())
+    lab.compare.pin.slider(&lab.workspace).and(lab.compare.pin.name.clone())
 }
 
 fn values(lab: &Lab) -> Vec<f64> {
-    lab.pin.stops(lab.run(Side::A)).expect("a setting is pinned").1
+    lab.compare.pin.stops(lab.run(Side::A)).expect("a setting is pinned").1
 }
 
 fn slide(lab: &mut Lab, value: f64) {
@@ -45,7 +45,7 @@ fn slide(lab: &mut Lab, value: f64) {
 }
 
 fn headings(lab: &Lab) -> [String; 2] {
-    let table = lab.trade.table(lab.run(Side::A)).expect("the table is open");
+    let table = lab.compare.trade.table(lab.run(Side::A)).expect("the table is open");
     table.designs.map(|heading| heading.replace('\u{a0}', " "))
 }
 
@@ -89,7 +89,7 @@ fn a_recipient_finds_the_longest_lifetime_that_keeps_nine_reads_in_ten_fresh() {
         let clients = &lab.run(Side::A).session.scenario().clients;
         assert!(clients.iter().all(|client| client.cache.as_ms() == ms));
         assert_eq!(headings(&lab)[0], "No cache");
-        let table = lab.trade.table(lab.run(Side::A)).expect("it is open");
+        let table = lab.compare.trade.table(lab.run(Side::A)).expect("it is open");
         table.rows.into_iter().find(|row| row.id == "stale").expect("it is shown").cells[1].note.clone()
     });
     let percent = |note: &String| note.split(['(', '%']).nth(1).and_then(|share| share.parse::<f64>().ok());
@@ -109,7 +109,7 @@ fn a_protocols_setting_changes_from_the_start_and_replaces_its_steps() {
     try_remedies(&mut lab);
     pin(&mut lab, "r");
     assert_eq!(values(&lab), [1.0, 2.0, 3.0]);
-    lab.apply(|lab| lab.trade.close_table(&mut lab.workspace));
+    lab.apply(|lab| lab.compare.trade.close_table(&mut lab.workspace));
     for r in [2.0, 3.0] {
         slide(&mut lab, r);
         assert_eq!(lab.run(Side::A).session.scenario().script.len(), 1, "only W is still a step");
@@ -133,8 +133,8 @@ fn only_settings_of_the_design_can_be_pinned() {
     for (name, value) in [("nodes", 5.0), ("service_ms", 4.0), ("timeout_ms", 200.0), ("acks", 1.0)] {
         pin(&mut lab, name);
         slide(&mut lab, value);
-        let slider = lab.pin.slider(&lab.workspace).expect("it stays");
-        assert!(slider.value == units::tick(value) && lab.trade.has_table(), "{name}");
+        let slider = lab.compare.pin.slider(&lab.workspace).expect("it stays");
+        assert!(slider.value == units::tick(value) && lab.compare.trade.has_table(), "{name}");
     }
 }
 
@@ -164,8 +164,8 @@ fn a_watched_key_hides_the_slider_and_a_comparison_removes_it() {
     assert!(pinned(&lab).is_some());
     lab.start_comparison();
     lab.tick(0.0, &mut || true);
-    lab.pin.touch(&lab.workspace.runs[Side::A], "acks");
-    assert!(!hash(&lab).contains("pin=") && !lab.pin.is_offered(&lab.workspace, "acks"));
+    lab.compare.pin.touch(&lab.workspace.runs[Side::A], "acks");
+    assert!(!hash(&lab).contains("pin=") && !lab.compare.pin.is_offered(&lab.workspace, "acks"));
 }
 
 #[test]
@@ -174,12 +174,12 @@ fn a_pin_replaces_the_load_and_the_button_that_serves_more() {
     let mut lab = first_screen(1_000);
     lab.apply(|lab| capacity::set(&mut lab.workspace, Side::A));
     settle(&mut lab);
-    lab.apply(|lab| lab.load_controls.release(&mut lab.workspace, Side::A, "7"));
+    lab.apply(|lab| lab.design.load_controls.release(&mut lab.workspace, Side::A, "7"));
     play_on(&mut lab, 2_000);
     assert_eq!(offered(&mut lab), "Serve more");
     pin(&mut lab, "workers");
     assert!(offered(&mut lab).is_empty() && !crate::design::load::can_toggle(&lab.workspace));
-    lab.apply(|lab| lab.pin.unpin(&mut lab.workspace));
+    lab.apply(|lab| lab.compare.pin.unpin(&mut lab.workspace));
     assert_eq!(offered(&mut lab), "Serve more");
 }
 
@@ -215,9 +215,9 @@ fn a_slide_has_the_slider_after_the_reveal_and_keeps_its_later_repair() {
         (format!("{BASE}{}", hash(&lab)), lab.run(Side::A).session.scenario().script.len());
 
     let mut lab = page("");
-    lab.apply(|lab| lab.present.add_address(&mut lab.workspace.out, Ok(address)));
-    lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided));
-    while lab.present.waits() {
+    lab.apply(|lab| lab.teach.present.add_address(&mut lab.workspace.out, Ok(address)));
+    lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided));
+    while lab.teach.present.waits() {
         try_remedies(&mut lab);
         assert_eq!(pinned(&lab), None);
         lab.apply(Lab::advance_slide);
@@ -226,7 +226,7 @@ fn a_slide_has_the_slider_after_the_reveal_and_keeps_its_later_repair() {
     try_remedies(&mut lab);
     for ms in [500.0, 2_000.0] {
         slide(&mut lab, ms);
-        assert!(lab.present.is_on() && !lab.clock().playing);
+        assert!(lab.teach.present.is_on() && !lab.clock().playing);
         assert_eq!(headings(&lab)[0], "No cache");
         assert_eq!(lab.run(Side::A).session.scenario().script.len(), steps);
     }
@@ -249,13 +249,17 @@ fn every_slider_scene_opens_a_verified_run_with_its_setting() {
             assert_eq!(pinned(&lab).as_deref(), view.strip_prefix("?pin="), "{slug}");
             assert!(view != "?load" || lab.workspace.shows_load(), "{slug}");
             if pinned(&lab).is_some() && !views.contains(&(slug.clone(), view.clone())) {
-                let (_, stops, own) = lab.pin.stops(lab.run(Side::A)).expect(&slug);
+                let (_, stops, own) = lab.compare.pin.stops(lab.run(Side::A)).expect(&slug);
                 slide(&mut lab, stops[if own == 0 { 1 } else { own - 1 }]);
                 // Clients that have finished leave no requests to compare.
                 let clients = &lab.run(Side::A).session.scenario().clients;
                 let has_finished = clients.iter().all(|client| client.operations.is_some());
-                assert!(lab.trade.has_table() || has_finished, "{slug}: {:?}", lab.workspace.out.notices());
-                assert_ne!(lab.pin.stops(lab.run(Side::A)).expect(&slug).2, own, "{slug}");
+                assert!(
+                    lab.compare.trade.has_table() || has_finished,
+                    "{slug}: {:?}",
+                    lab.workspace.out.notices()
+                );
+                assert_ne!(lab.compare.pin.stops(lab.run(Side::A)).expect(&slug).2, own, "{slug}");
                 views.push((slug.clone(), view));
             }
             let buttons = player.buttons();

@@ -63,7 +63,7 @@ fn steps(lab: &mut Lab) -> [usize; 2] {
 }
 
 fn table(lab: &mut Lab) -> CompareTable {
-    side_by_side::table(&mut lab.workspace.runs, lab.percentiles.quantity())
+    side_by_side::table(&mut lab.workspace.runs, lab.inspect.percentiles.quantity())
 }
 
 fn endpoint(number: u16) -> Endpoint {
@@ -233,7 +233,7 @@ fn a_drag_is_one_undo_on_both() {
 fn enter(lab: &mut Lab, control: &str, number: f64) {
     let to = if control == "seed" { To::Each } else { To::Chosen };
     lab.dispatch(to, &|lab, side| {
-        lab.setup.enter(&mut lab.workspace, side, control, &Entry::Number(number), true);
+        lab.design.setup.enter(&mut lab.workspace, side, control, &Entry::Number(number), true);
     });
     settle(lab);
 }
@@ -243,7 +243,7 @@ fn controls_change_the_chosen_side_but_the_seed_changes_both() {
     let mut lab = comparing();
     let both = |lab: &mut Lab, control: &str| {
         Side::BOTH.map(|side| {
-            match lab.setup.control(side, lab.run(side), control).map(|control| control.value()) {
+            match lab.design.setup.control(side, lab.run(side), control).map(|control| control.value()) {
                 Some(Entry::Number(number)) => number,
                 other => panic!("{control}: {other:?}"),
             }
@@ -269,8 +269,8 @@ fn the_same_faults_are_added_to_both() {
     let mut lab = comparing();
     make_b_differ(&mut lab);
     let start = steps(&mut lab);
-    lab.dispatch(To::Each, &|lab, _| lab.setup.add_faults(&mut lab.workspace));
-    lab.dispatch(To::Each, &|lab, _| lab.setup.add_wear(&mut lab.workspace));
+    lab.dispatch(To::Each, &|lab, _| lab.design.setup.add_faults(&mut lab.workspace));
+    lab.dispatch(To::Each, &|lab, _| lab.design.setup.add_wear(&mut lab.workspace));
     settle(&mut lab);
     let [a, b] = steps(&mut lab);
     assert!(a > start[0] + 3);
@@ -316,8 +316,8 @@ fn a_comparison_is_a_link() {
     play(&mut lab, 600);
     lab.dispatch(To::Shown, &|lab, side| lab.run_command(side, &Command::One(Action::Isolate(endpoint(1)))));
     play(&mut lab, 600);
-    lab.dispatch(To::A, &|lab, _| lab.share.open(&mut lab.workspace));
-    let address = lab.share.card().expect("a link").address.clone();
+    lab.dispatch(To::A, &|lab, _| lab.teach.share.open(&mut lab.workspace));
+    let address = lab.teach.share.card().expect("a link").address.clone();
     let hash = address.strip_prefix(BASE).expect("of this page").to_owned();
     assert!(hash.starts_with("#/compare/"), "{hash}");
     let mut opened = page(&hash);
@@ -433,13 +433,15 @@ fn both_runs_stay_in_lockstep_under_any_actions() {
             }
             15 => {
                 let client = Some(ClientId(draw(2) as u16));
-                lab.dispatch(To::Each, &|lab, side| lab.setup.choose_client(side, client))
+                lab.dispatch(To::Each, &|lab, side| lab.design.setup.choose_client(side, client))
             }
             16 => {
                 let name = ["base_ms", "nodes", "clients", "think_ms", "seed"][draw(5) as usize];
                 let (entry, done) = (Entry::Number(2.0 + draw(4) as f64), draw(2) == 0);
                 let to = if name == "seed" { To::Each } else { To::Chosen };
-                lab.dispatch(to, &|lab, side| lab.setup.enter(&mut lab.workspace, side, name, &entry, done))
+                lab.dispatch(to, &|lab, side| {
+                    lab.design.setup.enter(&mut lab.workspace, side, name, &entry, done)
+                })
             }
             _ => lab.dispatch(To::B, &|lab, side| {
                 lab.run_command(side, &Command::One(Action::Move(node.into(), place)));
@@ -454,7 +456,7 @@ fn both_runs_stay_in_lockstep_under_any_actions() {
         }
         assert!(lab.workspace.clock.rebuilding || is_level(&mut lab), "{wish}");
 
-        let _ = side_by_side::table(&mut lab.workspace.runs, lab.percentiles.quantity());
+        let _ = side_by_side::table(&mut lab.workspace.runs, lab.inspect.percentiles.quantity());
     }
     does(&mut lab, |lab| lab.workspace.clock.pause());
     let expected = hashes(&mut lab);

@@ -19,10 +19,10 @@ fn example(id: &str) -> Lab {
 
 fn start(lab: &mut Lab, id: &str) -> Sweep {
     let preset = presets::ALL.iter().find(|preset| preset.id == id).expect("it is a preset");
-    lab.sweep.choose_preset(&lab.workspace.runs[Side::A], preset);
-    lab.sweep.start(&lab.workspace.runs[Side::A], 1, 0.0, &mut lab.workspace.out);
-    assert_eq!(lab.sweep.problem(), "", "{id} on {}", lab.run(Side::A).title());
-    lab.sweep.runs().expect("it has started").sweep.clone()
+    lab.compare.sweep.choose_preset(&lab.workspace.runs[Side::A], preset);
+    lab.compare.sweep.start(&lab.workspace.runs[Side::A], 1, 0.0, &mut lab.workspace.out);
+    assert_eq!(lab.compare.sweep.problem(), "", "{id} on {}", lab.run(Side::A).title());
+    lab.compare.sweep.runs().expect("it has started").sweep.clone()
 }
 
 /// The chosen metric for each value of the parameter, with the first seed.
@@ -77,35 +77,35 @@ fn a_change_to_the_network_is_kept_but_does_not_override_the_parameter() {
 fn idle_clients_get_a_workload_and_the_note_says_so() {
     let mut lab = example("two-shops");
     assert_eq!(curve(&start(&mut lab, "w")).len(), 2);
-    assert!(lab.sweep.runs().is_some_and(|runs| runs.note.contains("10 requests per second")));
+    assert!(lab.compare.sweep.runs().is_some_and(|runs| runs.note.contains("10 requests per second")));
 }
 
 #[test]
 fn the_form_returns_to_the_run_in_the_lab() {
     let mut lab = example(WELCOME);
     start(&mut lab, "w");
-    lab.sweep.leave_preset();
-    assert!(lab.sweep.find("w").is_none() && lab.sweep.find("acks").is_some());
+    lab.compare.sweep.leave_preset();
+    assert!(lab.compare.sweep.find("w").is_none() && lab.compare.sweep.find("acks").is_some());
     start(&mut lab, "w");
     lab.open_example(place_of("leader-and-followers"));
-    lab.sweep.fit(&lab.workspace.runs[Side::A].session);
-    assert!(lab.sweep.preset().is_none() && lab.sweep.find("w").is_none());
+    lab.compare.sweep.fit(&lab.workspace.runs[Side::A].session);
+    assert!(lab.compare.sweep.preset().is_none() && lab.compare.sweep.find("w").is_none());
 }
 
 #[test]
 fn flat_throughput_is_explained_and_rises_with_a_capacity_and_shards() {
     let mut lab = example(WELCOME);
     let run = &lab.workspace.runs[Side::A];
-    lab.sweep.fill(run, "sweep-knob", "nodes".to_owned());
-    assert_eq!(lab.sweep.capacity_remark(), None);
-    lab.sweep.fill(run, "sweep-measure", presets::THROUGHPUT.to_owned());
-    assert!(lab.sweep.capacity_remark().is_some());
+    lab.compare.sweep.fill(run, "sweep-knob", "nodes".to_owned());
+    assert_eq!(lab.compare.sweep.capacity_remark(), None);
+    lab.compare.sweep.fill(run, "sweep-measure", presets::THROUGHPUT.to_owned());
+    assert!(lab.compare.sweep.capacity_remark().is_some());
     let preset = presets::ALL.iter().find(|preset| preset.id == presets::SHARDS).expect("it is a preset");
-    lab.sweep.set_capacity(run, preset);
-    assert_eq!(lab.sweep.capacity_remark(), None);
-    lab.sweep.fill(run, "sweep-seconds", "2".to_owned());
-    lab.sweep.start(run, 1, 0.0, &mut lab.workspace.out);
-    let rates = curve(&lab.sweep.runs().expect("it has started").sweep);
+    lab.compare.sweep.set_capacity(run, preset);
+    assert_eq!(lab.compare.sweep.capacity_remark(), None);
+    lab.compare.sweep.fill(run, "sweep-seconds", "2".to_owned());
+    lab.compare.sweep.start(run, 1, 0.0, &mut lab.workspace.out);
+    let rates = curve(&lab.compare.sweep.runs().expect("it has started").sweep);
     assert!(rates.len() == 6 && rates.windows(2).all(|pair| pair[1] > pair[0] + 100.0), "{rates:?}");
 }
 
@@ -118,11 +118,11 @@ fn a_sweep_reaches_the_last_step_unless_it_is_shortened() {
     let mut lab = example(WELCOME);
     assert!(lab.load(netsplit_scenario::format::text::parse(file).expect("it is valid")));
     let run = &lab.workspace.runs[Side::A];
-    lab.sweep.fit(&run.session);
-    assert_eq!(lab.sweep.seconds(), "35");
+    lab.compare.sweep.fit(&run.session);
+    assert_eq!(lab.compare.sweep.seconds(), "35");
     for (seconds, unplayed) in [("25", 0), ("24", 1)] {
-        lab.sweep.fill(run, "sweep-seconds", seconds.to_owned());
-        lab.sweep.start(run, 1, 0.0, &mut lab.workspace.out);
-        assert_eq!(lab.sweep.runs().expect("it has started").sweep.unplayed_steps(), unplayed);
+        lab.compare.sweep.fill(run, "sweep-seconds", seconds.to_owned());
+        lab.compare.sweep.start(run, 1, 0.0, &mut lab.workspace.out);
+        assert_eq!(lab.compare.sweep.runs().expect("it has started").sweep.unplayed_steps(), unplayed);
     }
 }

@@ -30,7 +30,7 @@ fn press(lab: &mut Lab, action: impl Fn(&mut Lab, Side)) {
 
 fn set_load(lab: &mut Lab, rate: f64) {
     let position = STOPS.iter().position(|stop| *stop >= rate).expect("the slider has it").to_string();
-    press(lab, |lab, side| lab.load_controls.release(&mut lab.workspace, side, &position));
+    press(lab, |lab, side| lab.design.load_controls.release(&mut lab.workspace, side, &position));
 }
 
 fn add_node(lab: &mut Lab) {
@@ -73,9 +73,9 @@ fn a_drag_is_one_step_with_a_flag_and_the_meter_does_not_compare_two_loads() {
     let mut lab = example("three-cities");
     play_on(&mut lab, 3_000);
     for position in ["2", "9", "3"] {
-        lab.load_controls.drag(position);
+        lab.design.load_controls.drag(position);
     }
-    assert_eq!(lab.load_controls.slider(lab.run(Side::A)).rate, "100");
+    assert_eq!(lab.design.load_controls.slider(lab.run(Side::A)).rate, "100");
     assert!(lab.run(Side::A).session.scenario().script.is_empty());
     set_load(&mut lab, 100.0);
     play_on(&mut lab, 3_000);
@@ -88,7 +88,7 @@ fn a_drag_is_one_step_with_a_flag_and_the_meter_does_not_compare_two_loads() {
     lab.undo();
     assert!(lab.run(Side::A).session.scenario().script.is_empty());
     for nonsense in ["", "-1", "17", "x"] {
-        press(&mut lab, |lab, side| lab.load_controls.release(&mut lab.workspace, side, nonsense));
+        press(&mut lab, |lab, side| lab.design.load_controls.release(&mut lab.workspace, side, nonsense));
     }
     assert!(lab.run(Side::A).session.scenario().script.is_empty());
 }
@@ -135,7 +135,12 @@ fn a_node_doesnt_help_a_hot_shard_until_the_shard_is_split() {
     );
     assert!(meter(&mut lab).headline.warning.ends_with("/s not served"));
     let subject = lab.status(Side::A).and_then(|status| status.why).expect("it offers to explain");
-    let why = lab.why.explain(&mut lab.workspace.runs[Side::A], Side::A, subject).expect("it explains").says;
+    let why = lab
+        .explain
+        .why
+        .explain(&mut lab.workspace.runs[Side::A], Side::A, subject)
+        .expect("it explains")
+        .says;
     assert!(why.contains("n1 is overloaded") && why.contains("only n1 can serve shard A"), "{why}");
 
     add_node(&mut lab);

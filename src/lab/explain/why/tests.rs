@@ -100,7 +100,7 @@ fn with_stale_reads() -> Lab {
 }
 
 fn explained(lab: &mut Lab, subject: Subject) -> Explanation {
-    lab.apply(|lab| lab.stepper.open(&mut lab.workspace, Side::A, subject));
+    lab.apply(|lab| lab.explain.stepper.open(&mut lab.workspace, Side::A, subject));
     settle(lab);
     explanation(lab).unwrap_or_else(|| panic!("{subject:?} has no explanation"))
 }
@@ -145,7 +145,8 @@ fn subjects(lab: &mut Lab) -> Vec<Subject> {
             .map(|one| Subject::Unserved(one.id)),
     );
     all.extend(
-        lab.checks
+        lab.results
+            .checks
             .results(&mut lab.workspace.runs[Side::A])
             .iter()
             .filter(|check| check.kind == VerdictKind::Broken)
@@ -206,7 +207,7 @@ fn a_title_claims_a_violation_only_if_the_checker_finds_one() {
                 "seed {seed}, {op:?}"
             );
             claims[usize::from(claims_it)] += 1;
-            lab.apply(|lab| lab.stepper.close(&mut lab.workspace));
+            lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
             settle(&mut lab);
         }
     }
@@ -221,12 +222,12 @@ fn a_loss_is_blamed_on_lag_before_the_failover_and_on_the_old_primary_after_it()
         explained(&mut lab, Subject::LostWrite(doomed[0])).title,
         "Ada’s acknowledged write will be lost"
     );
-    lab.apply(|lab| lab.stepper.close(&mut lab.workspace));
+    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
     heal(&mut lab, 2_000);
     let lost = lab.run_mut(Side::A).session.lost_writes().discarded.clone();
     let first = explained(&mut lab, Subject::LostWrite(lost[0].op));
     assert!(first.says.starts_with("London became primary before the write"), "{}", first.says);
-    lab.apply(|lab| lab.stepper.close(&mut lab.workspace));
+    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
     let last = explained(&mut lab, Subject::LostWrite(lost[lost.len() - 1].op));
     assert!(last.says.starts_with("The old primary, Ashburn, committed"), "{}", last.says);
     let bars = bars(&last);
@@ -240,12 +241,22 @@ fn an_unserved_write_names_what_it_waits_for() {
     isolate(&mut lab, TOKYO, 3_000);
     let (of_ada, of_chie) = (latest_unserved(&lab, "Ada"), latest_unserved(&lab, "Chie"));
     lab.apply(|lab| {
-        lab.stepper.open_at(&mut lab.workspace, Side::A, Some(Subject::Unserved(of_ada)), Start::Here);
+        lab.explain.stepper.open_at(
+            &mut lab.workspace,
+            Side::A,
+            Some(Subject::Unserved(of_ada)),
+            Start::Here,
+        );
     });
     let why = explanation(&mut lab).expect("it is explained");
     assert_eq!(bars(&why)[2], "Ashburn: waits for Tokyo");
     lab.apply(|lab| {
-        lab.stepper.open_at(&mut lab.workspace, Side::A, Some(Subject::Unserved(of_chie)), Start::Here);
+        lab.explain.stepper.open_at(
+            &mut lab.workspace,
+            Side::A,
+            Some(Subject::Unserved(of_chie)),
+            Start::Here,
+        );
     });
     assert!(
         explanation(&mut lab)
@@ -307,9 +318,9 @@ fn the_panel_goes_to_the_moment_and_closing_it_returns() {
         (Some(lab.run(Side::A).session.now()), lab.clock().playing),
         (lab.run(Side::A).operation(op).and_then(|read| read.returned), false)
     );
-    lab.apply(|lab| lab.stepper.close(&mut lab.workspace));
+    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
     assert_eq!(
-        (lab.run(Side::A).session.seek_target(), lab.clock().playing, lab.stepper.subject()),
+        (lab.run(Side::A).session.seek_target(), lab.clock().playing, lab.explain.stepper.subject()),
         (now, true, None)
     );
 }
@@ -320,16 +331,16 @@ fn playing_scrubbing_or_a_change_closes_the_panel() {
         |lab| lab.toggle_play(),
         |lab| lab.scrub(Time::ZERO),
         |lab| _ = lab.act(Action::Crash(NodeId(0))),
-        |lab| lab.apply(|lab| lab.present.start(&mut lab.workspace)),
+        |lab| lab.apply(|lab| lab.teach.present.start(&mut lab.workspace)),
     ];
     for leave in ways {
         let mut lab = with_stale_reads();
         explained(&mut lab, Subject::Violation("linearizable"));
         lab.tick(16.0, &mut || true);
-        assert!(lab.stepper.subject().is_some());
+        assert!(lab.explain.stepper.subject().is_some());
         leave(&mut lab);
         lab.tick(16.0, &mut || true);
-        assert_eq!(lab.stepper.subject(), None);
+        assert_eq!(lab.explain.stepper.subject(), None);
     }
 }
 
@@ -339,10 +350,10 @@ fn in_a_comparison_the_panel_is_about_the_run_that_was_asked() {
     lab.start_comparison();
     settle(&mut lab);
     lab.dispatch(To::B, &|lab, side| {
-        lab.stepper.open(&mut lab.workspace, side, Subject::Violation("linearizable"));
+        lab.explain.stepper.open(&mut lab.workspace, side, Subject::Violation("linearizable"));
     });
     settle(&mut lab);
-    assert_eq!((lab.stepper.side(), explanation(&mut lab).is_some()), (Some(Side::B), true));
+    assert_eq!((lab.explain.stepper.side(), explanation(&mut lab).is_some()), (Some(Side::B), true));
 }
 
 #[test]
@@ -396,7 +407,7 @@ fn a_cut_is_not_blamed_for_a_read_that_is_stale_without_it() {
     cut_the_pacific(&mut lab, 30_000);
     let mut anyway = 0;
     for (op, _) in stale_reads(&mut lab).into_iter().rev().take(6) {
-        let why = lab.why.explain(&mut lab.workspace.runs[Side::A], Side::A, Subject::StaleRead(op));
+        let why = lab.explain.why.explain(&mut lab.workspace.runs[Side::A], Side::A, Subject::StaleRead(op));
         let why = why.expect("it is explained");
         if why.necessity == Necessity::Anyway {
             assert!(why.bars[0].look == Look::Lag && why.says.contains("No fault is to blame"), "{why:#?}");

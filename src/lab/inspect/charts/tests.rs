@@ -24,9 +24,9 @@ fn play_to(lab: &mut Lab, ms: u64) {
 }
 
 fn show(lab: &mut Lab, chart: ChartKind) -> Chart {
-    lab.views[Side::A].charts.chart = chart;
-    let lit = highlighted_operations(&lab.checks, &mut lab.workspace, Side::A);
-    lab.views[Side::A].charts.draw(&mut lab.workspace.runs[Side::A], "read", &lit)
+    lab.inspect.views[Side::A].charts.chart = chart;
+    let lit = highlighted_operations(&lab.results.checks, &mut lab.workspace, Side::A);
+    lab.inspect.views[Side::A].charts.draw(&mut lab.workspace.runs[Side::A], "read", &lit)
 }
 
 fn column(figure: &Chart, title: &str) -> Vec<Option<f64>> {
@@ -113,13 +113,13 @@ fn the_windows_add_up_to_the_run() {
 #[test]
 fn finished_windows_are_cached_until_the_past_changes() {
     let mut lab = page();
-    lab.views[Side::A].charts.reach = Some(Span::from_s(1));
+    lab.inspect.views[Side::A].charts.reach = Some(Span::from_s(1));
     play_to(&mut lab, 1_500);
     let before = show(&mut lab, ChartKind::Latency);
-    let measured = lab.views[Side::A].charts.windows.measured;
+    let measured = lab.inspect.views[Side::A].charts.windows.measured;
     play_to(&mut lab, 1_510);
     let after = show(&mut lab, ChartKind::Latency);
-    let more = lab.views[Side::A].charts.windows.measured - measured;
+    let more = lab.inspect.views[Side::A].charts.windows.measured - measured;
     assert!(more <= 3, "{more} windows were measured anew");
     let kept = after.table.rows.iter().filter(|row| before.table.rows.contains(row)).count();
     assert!(kept > 30, "the windows that are over stay what they were");
@@ -128,7 +128,7 @@ fn finished_windows_are_cached_until_the_past_changes() {
     lab.act_by_menu(Action::Crash(NodeId(0)));
     play_to(&mut lab, 1_510);
     let crashed = show(&mut lab, ChartKind::Latency);
-    lab.views[Side::A].charts.windows.invalidate();
+    lab.inspect.views[Side::A].charts.windows.invalidate();
     assert_eq!(show(&mut lab, ChartKind::Latency), crashed, "as measured from scratch");
     let told = |row: &Row| row.cells.last() == Some(&Cell::Text("n1 down".to_owned()));
     assert!(crashed.table.rows.iter().any(told));
@@ -256,7 +256,7 @@ fn a_nodes_viewpoint_shows_only_its_own_work() {
     lab.run_mut(Side::A).viewpoint = Some(NodeId(1));
     let figure = show(&mut lab, ChartKind::Latency);
     assert_eq!(
-        (lab.views[Side::A].charts.shown(lab.run(Side::A)).0, figure.plots.len()),
+        (lab.inspect.views[Side::A].charts.shown(lab.run(Side::A)).0, figure.plots.len()),
         (ChartKind::Queue, 1)
     );
     assert_eq!(figure.plots[0].title, "n2");
@@ -277,22 +277,26 @@ fn only_the_last_window_of_a_long_run_is_measured_again() {
     let dots = figure.places.len() - figure.steps();
     assert!(dots <= 26 * figure.table.rows.len(), "{dots} dots");
     assert!(figure.about.contains("drawn as dots"), "{}", figure.about);
-    let measured = lab.views[Side::A].charts.windows.measured;
+    let measured = lab.inspect.views[Side::A].charts.windows.measured;
     play_to(&mut lab, 20_100);
     show(&mut lab, ChartKind::Latency);
-    assert!(lab.views[Side::A].charts.windows.measured <= measured + 2);
+    assert!(lab.inspect.views[Side::A].charts.windows.measured <= measured + 2);
 }
 
 #[test]
 fn operations_are_not_saved_from_a_nodes_viewpoint() {
     let mut lab = page();
     play_to(&mut lab, 500);
-    lab.views[Side::A].charts.save_operations(&mut lab.workspace.runs[Side::A], &mut lab.workspace.out);
+    lab.inspect.views[Side::A]
+        .charts
+        .save_operations(&mut lab.workspace.runs[Side::A], &mut lab.workspace.out);
     let [Effect::Save { name, text }] = lab.workspace.out.effects() else {
         panic!("{:?}", lab.workspace.out.effects())
     };
     assert!(name == "netsplit-operations.csv" && text.starts_with("op"));
     lab.run_mut(Side::A).viewpoint = Some(NodeId(1));
-    lab.views[Side::A].charts.save_operations(&mut lab.workspace.runs[Side::A], &mut lab.workspace.out);
+    lab.inspect.views[Side::A]
+        .charts
+        .save_operations(&mut lab.workspace.runs[Side::A], &mut lab.workspace.out);
     assert_eq!(lab.workspace.out.effects().len(), 1);
 }

@@ -209,7 +209,7 @@ fn states_follow_the_playhead_and_wait_for_the_class_to_predict() {
         settle(&mut lab);
         assert_eq!((replicas(&lab), clients(&lab)), expected);
     }
-    lab.apply(|lab| lab.present.start(&mut lab.workspace));
+    lab.apply(|lab| lab.teach.present.start(&mut lab.workspace));
     settle(&mut lab);
     let stage = lab.picture(Side::A);
     assert!(stage.nodes.iter().all(|node| node.state.is_none() && !node.endpoint.spoken.contains("behind")));

@@ -32,7 +32,7 @@ fn a_delay_is_one_change_that_slows_synchronous_writes_but_not_reads() {
     assert!(choose(&mut lab, "delay-replication"));
     play_on(&mut lab, 3_000);
     assert_eq!(labels(&mut lab), ["n1-n3: replication delayed by 300 ms"]);
-    let chie = &lab.meters.latencies(Side::A)[2];
+    let chie = &lab.results.meters.latencies(Side::A)[2];
     assert!(chie[0].ms < 120.0 && chie[1].ms > 500.0, "{chie:?}");
     let flags: Vec<String> = lab.meters_view().flags.into_iter().map(|flag| flag.title).collect();
     assert_eq!(flags, ["Delay replication"]);

@@ -109,7 +109,7 @@ mod tests {
     fn result(lab: &mut Lab) -> (&'static str, Option<Kind>) {
         let (Headline { gain, status, .. }, view) =
             (lab.result_headline().expect("results are shown"), lab.meters_view());
-        (gain.leak(), lab.meters.large(lab.run(Side::A), &view, status.tone, false))
+        (gain.leak(), lab.results.meters.large(lab.run(Side::A), &view, status.tone, false))
     }
 
     #[test]
@@ -134,7 +134,7 @@ mod tests {
             press(&mut lab);
             assert_eq!(result(&mut lab), (expected.0, Some(expected.1)));
         }
-        lab.meters.open(&lab.workspace.runs[Side::A], Kind::Consistency);
+        lab.results.meters.open(&lab.workspace.runs[Side::A], Kind::Consistency);
         assert_eq!(result(&mut lab).1, Some(Kind::Consistency));
         lab.act(Action::Crash(NodeId(2)));
         play_on(&mut lab, 2_000);

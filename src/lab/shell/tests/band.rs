@@ -45,7 +45,7 @@ fn title(lab: &Lab) -> String {
 
 /// Each shard with its keys and its node, such as `A 15 n1`.
 fn layout(lab: &Lab) -> Vec<String> {
-    let segments = lab.sharding.bar(&lab.workspace, Side::A, 600.0).expect("it has a bar").segments;
+    let segments = lab.design.sharding.bar(&lab.workspace, Side::A, 600.0).expect("it has a bar").segments;
     segments
         .into_iter()
         .filter_map(|one| one.identity)
@@ -60,7 +60,7 @@ fn spot(x: f64) -> Spot {
 
 fn input(lab: &mut Lab, inputs: &[Input]) {
     for input in inputs {
-        lab.apply(|lab| lab.sharding.on_bar(&mut lab.workspace, Side::A, *input));
+        lab.apply(|lab| lab.design.sharding.on_bar(&mut lab.workspace, Side::A, *input));
     }
 }
 
@@ -189,7 +189,7 @@ fn a_locked_run_offers_no_change_and_says_why_a_chip_stays() {
     locked.locked.insert(Lock::Protocol);
     let mut lab = open(locked);
     assert_eq!(band::hot_split(&lab.workspace, Side::A), None);
-    assert_eq!(lab.sharding.bar(&lab.workspace, Side::A, 600.0).expect("it has a bar").boundaries, []);
+    assert_eq!(lab.design.sharding.bar(&lab.workspace, Side::A, 600.0).expect("it has a bar").boundaries, []);
     drag_chip(&mut lab, 1, 2);
     assert!(script(&lab).is_empty() && last_notice(&lab).contains("has locked"));
 }
@@ -230,7 +230,7 @@ fn after_a_hot_shard_is_split_a_new_node_takes_one_half() {
     let split = |lab: &mut Lab| {
         let split = band::hot_split(&lab.workspace, Side::A).expect("a shard is hot");
         assert_eq!(split.label, "A");
-        lab.apply(|lab| lab.sharding.split(&mut lab.workspace, Side::A, split.at));
+        lab.apply(|lab| lab.design.sharding.split(&mut lab.workspace, Side::A, split.at));
         play_on(lab, 2_500);
     };
     type Gesture<'a> = &'a dyn Fn(&mut Lab);
@@ -253,8 +253,9 @@ fn after_a_hot_shard_is_split_a_new_node_takes_one_half() {
 
 #[test]
 fn the_bar_has_room_for_its_histogram_from_the_start() {
-    let height =
-        |lab: &Lab| lab.sharding.bar(&lab.workspace, Side::A, 788.0).expect("it has a bar").height as u32;
+    let height = |lab: &Lab| {
+        lab.design.sharding.bar(&lab.workspace, Side::A, 788.0).expect("it has a bar").height as u32
+    };
     let mut lab = lab();
     assert!(lab.load(scenario(HOT)));
     assert_eq!(height(&lab), height(&open(scenario(HOT))));

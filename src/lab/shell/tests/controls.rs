@@ -24,7 +24,7 @@ fn every_control_of_the_lab_can_be_entered_at_the_start_and_later() {
                 of.into_iter().flat_map(|of| settings::controls(lab.run(Side::A), of)).collect::<Vec<_>>()
             {
                 let name = &control.name;
-                if lab.setup.control(Side::A, lab.run(Side::A), name).is_none() {
+                if lab.design.setup.control(Side::A, lab.run(Side::A), name).is_none() {
                     continue; // An earlier entry replaced the jitter or pace that this control belongs to.
                 }
                 lab.enter(name, &another(&control), true);
@@ -48,7 +48,7 @@ fn a_change_belongs_to_the_scenario_at_the_start_and_to_the_script_later() {
     assert!(matches!(script(&lab)[..], [StepAction::SetNetwork { .. }]));
     assert!((lab.run(Side::A).session.scenario().network.loss - 0.05).abs() < 1e-9);
     assert_eq!(
-        lab.setup.control(Side::A, lab.run(Side::A), "loss").map(|control| control.value()),
+        lab.design.setup.control(Side::A, lab.run(Side::A), "loss").map(|control| control.value()),
         Some(Entry::Number(20.0))
     );
 }

@@ -91,7 +91,7 @@ pub(crate) trait Driver {
 
     fn set_membership(&mut self, node: NodeId, is_member: bool) {
         self.apply(|lab| {
-            lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, node, is_member);
+            lab.design.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, node, is_member);
         });
     }
 

@@ -266,7 +266,7 @@ fn a_large_replicated_ring_offers_only_a_few_virtual_nodes() {
 #[test]
 fn a_hot_key_stays_hot_and_marked_after_hashing() {
     let mut lab = example("hot-shard");
-    let markers = |lab: &Lab| lab.sharding.bar(&lab.workspace, Side::A, 800.0).unwrap().markers.len();
+    let markers = |lab: &Lab| lab.design.sharding.bar(&lab.workspace, Side::A, 800.0).unwrap().markers.len();
     assert_eq!(markers(&lab), 0);
     lab.apply(|lab| load::keys::choose(&mut lab.workspace, Side::A, "hot"));
     play_on(&mut lab, 4_000);

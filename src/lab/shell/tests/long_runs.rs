@@ -25,10 +25,10 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     play_on(&mut lab, 2_000);
     let arrows = |lab: &mut Lab| {
         lab.update_diagram(Side::A);
-        let (recording, view) = lab.views[Side::A].spacetime.shown().expect("recorded");
+        let (recording, view) = lab.inspect.views[Side::A].spacetime.shown().expect("recorded");
         view.arrows(recording).map(|message| message.id).collect::<Vec<_>>()
     };
-    lab.views[Side::A].spacetime.filter.shows_heartbeats = true;
+    lab.inspect.views[Side::A].spacetime.filter.shows_heartbeats = true;
     let early = (lab.run(Side::A).session.hash(), arrows(&mut lab));
     let card = |lab: &Lab| {
         explained(lab.run(Side::A), &lab.run(Side::A).session.cluster().history().operations[0]).0
@@ -39,11 +39,11 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     assert!(lab.run(Side::A).thinning_notice(Time::ZERO).is_some() && !lab.run(Side::A).session.is_full());
     assert_eq!(card(&lab), told);
     assert!(!arrows(&mut lab).is_empty());
-    lab.views[Side::A].charts.choose_chart(ChartKind::Traffic);
+    lab.inspect.views[Side::A].charts.choose_chart(ChartKind::Traffic);
     assert!(
-        lab.views[Side::A]
+        lab.inspect.views[Side::A]
             .charts
-            .draw(&mut lab.workspace.runs[Side::A], lab.percentiles.quantity(), &[])
+            .draw(&mut lab.workspace.runs[Side::A], lab.inspect.percentiles.quantity(), &[])
             .notes
             .iter()
             .any(|note| note.contains("cleared"))
@@ -51,7 +51,7 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     lab.workspace.page.open_panel(Panel::EVENTS, &mut lab.workspace.out);
     lab.tick(20.0, &mut || true);
     assert_eq!(
-        lab.views[Side::A].events.matches().len(),
+        lab.inspect.views[Side::A].events.matches().len(),
         lab.run(Side::A).session.cluster().trace().kept().len()
     );
     lab.run_mut(Side::A).select(Some(Selected::Operation(OpId(0))));
@@ -60,8 +60,8 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     lab.run_mut(Side::A).select(None);
     lab.scrub(Time(2_000_000_000));
     settle(&mut lab);
-    lab.views[Side::A].spacetime = Default::default();
-    lab.views[Side::A].spacetime.filter.shows_heartbeats = true;
+    lab.inspect.views[Side::A].spacetime = Default::default();
+    lab.inspect.views[Side::A].spacetime.filter.shows_heartbeats = true;
     assert_eq!((lab.run(Side::A).session.hash(), arrows(&mut lab)), early);
     assert_eq!(lab.run(Side::A).thinning_notice(Time::ZERO), None);
 }

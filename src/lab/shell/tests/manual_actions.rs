@@ -255,12 +255,12 @@ fn a_links_quality_can_be_overridden_and_reset() {
 fn random_faults_are_steps_and_one_undo_takes_them_all_back() {
     let mut lab = lab();
     play(&mut lab, 1_000);
-    lab.setup.toggle_fault(Fault::Pause);
-    lab.setup.toggle_fault(Fault::Cut);
+    lab.design.setup.toggle_fault(Fault::Pause);
+    lab.design.setup.toggle_fault(Fault::Cut);
     lab.enter("plan_rate", &Entry::Number(2_000.0), true);
     assert!(script(&lab).is_empty(), "the form alone changes nothing");
-    assert_eq!(lab.setup.faults().chosen(), [Fault::Crash, Fault::Pause]);
-    lab.apply(|lab| lab.setup.add_faults(&mut lab.workspace));
+    assert_eq!(lab.design.setup.faults().chosen(), [Fault::Crash, Fault::Pause]);
+    lab.apply(|lab| lab.design.setup.add_faults(&mut lab.workspace));
     let steps = script(&lab).len();
     assert!(steps > 40, "{steps} steps of two kinds at 2,000 a minute for two seconds");
     let ordinary = |step: &StepAction| {
@@ -358,6 +358,7 @@ fn a_client_offers_the_calls_that_the_protocol_supports() {
         }
         for kind in CallKind::ALL {
             let share = lab
+                .design
                 .setup
                 .control(Side::A, lab.run(Side::A), &format!("mix_{}", kind.name()))
                 .expect("every kind has a share");
@@ -482,7 +483,7 @@ fn find_siblings(lab: &mut Lab) -> Option<(NodeId, Vec<netsplit_sim::ids::OpId>)
                     lab.enter(&control.name, &entry, true);
                 }
                 for quorum in ["w", "r"] {
-                    if lab.setup.control(Side::A, lab.run(Side::A), quorum).is_some() {
+                    if lab.design.setup.control(Side::A, lab.run(Side::A), quorum).is_some() {
                         lab.enter(quorum, &Entry::Number(1.0), true);
                     }
                 }

@@ -226,6 +226,6 @@ fn the_count_is_hidden_from_a_class_and_from_a_single_node() {
     assert_eq!(summary(&lab).title, "6 of 24 keys moved to Mumbai");
     let detail = lab.status(Side::A).expect("results are shown").detail;
     assert!(detail.starts_with("6 of 24 keys moved to Mumbai. "), "{detail}");
-    lab.apply(|lab| lab.present.start(&mut lab.workspace));
+    lab.apply(|lab| lab.teach.present.start(&mut lab.workspace));
     assert_eq!(moves::headline(&lab.workspace, Side::A), None);
 }

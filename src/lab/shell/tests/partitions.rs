@@ -110,7 +110,7 @@ fn the_list_stays_after_the_repair() {
     assert!(
         lost.title.ends_with("writes lost") && lost.list(lab.run(Side::A))[0].1[0].1.starts_with(&values)
     );
-    lab.apply(|lab| lab.present.start(&mut lab.workspace));
+    lab.apply(|lab| lab.teach.present.start(&mut lab.workspace));
     assert!(lost_writes::list(&mut lab.workspace, Side::A, false).is_none(), "the class guesses first");
 }
 
@@ -128,12 +128,13 @@ fn a_cut_off_leaders_entries_are_shown_being_discarded() {
     let mut lab = begun(2);
     isolate_the_leader(&mut lab);
     play_on(&mut lab, 3_000);
-    let [(_, old), (_, new)] = lab.why.log_divergence(&lab.workspace, Side::A).expect("the logs part").logs;
+    let [(_, old), (_, new)] =
+        lab.explain.why.log_divergence(&lab.workspace, Side::A).expect("the logs part").logs;
     assert!(old[0] == new[0] && old[1].is_doomed && old[1].term < new[1].term, "{old:?} {new:?}");
     lab.act(Action::HealAll);
     play_on(&mut lab, 1_000);
     let [(_, replaced), _] =
-        lab.why.log_divergence(&lab.workspace, Side::A).expect("they stay in sight").logs;
+        lab.explain.why.log_divergence(&lab.workspace, Side::A).expect("they stay in sight").logs;
     assert_eq!(replaced, new);
     assert!(lost_writes::list(&mut lab.workspace, Side::A, false).is_none());
 }
@@ -175,7 +176,7 @@ fn a_comparison_names_its_sides_and_begins_with_its_main_difference() {
         lab.side_titles().expect("two runs"),
         ["A: asynchronous replication", "B: synchronous replication"]
     );
-    let table = side_by_side::table(&mut lab.workspace.runs, lab.percentiles.quantity());
+    let table = side_by_side::table(&mut lab.workspace.runs, lab.inspect.percentiles.quantity());
     let gist: Vec<&str> = table.gist().iter().map(|row| row.figure.metric.name.as_str()).collect();
     assert_eq!(gist, ["thrown_away_writes", "meters.availability"]);
 }

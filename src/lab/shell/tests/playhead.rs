@@ -141,7 +141,7 @@ fn announcements_follow_the_chosen_verbosity() {
     for (count, level) in told.iter_mut().zip([Verbosity::Own, Verbosity::Operations, Verbosity::Everything])
     {
         let mut lab = lab();
-        lab.announcer = Announcer::new(level);
+        lab.state.announcer = Announcer::new(level);
         lab.toggle_play();
         for _ in 0..400 {
             let effects = lab.tick(10.0, &mut || true);

@@ -60,7 +60,7 @@ fn a_link_and_an_embed_open_paused_and_any_gesture_resumes_them() {
 #[test]
 fn a_gesture_resumes_a_run_that_paused_as_a_side_effect() {
     let pauses: [Step; 2] = [
-        ("Share", |lab| lab.apply(|lab| lab.share.open(&mut lab.workspace))),
+        ("Share", |lab| lab.apply(|lab| lab.teach.share.open(&mut lab.workspace))),
         ("scrubbing", |lab| lab.scrub(Time(lab.run(Side::A).session.now().0 - 1_000_000))),
     ];
     for (name, pause) in pauses {
@@ -95,7 +95,7 @@ fn after_pause_or_a_step_the_run_stays_paused_and_the_meters_offer_to_play() {
 
         lab.toggle_play();
         assert_eq!(statuses(&mut lab), ["measuring…"; 3], "{name}");
-        lab.apply(|lab| lab.share.open(&mut lab.workspace));
+        lab.apply(|lab| lab.teach.share.open(&mut lab.workspace));
         assert!(lab.act(Action::HealAll) && lab.clock().playing, "{name}: Play has ended the pause");
     }
 }
@@ -106,7 +106,7 @@ fn reduced_motion_counts_as_pause_until_the_user_plays() {
     lab.toggle_link(n(1), n(2));
     assert!(!lab.clock().playing && lab.meters_view().offers_play);
     lab.toggle_play();
-    lab.apply(|lab| lab.share.open(&mut lab.workspace));
+    lab.apply(|lab| lab.teach.share.open(&mut lab.workspace));
     assert!(lab.act(Action::HealAll) && lab.clock().playing);
 }
 

@@ -169,7 +169,7 @@ fn no_action_waits_for_a_link_that_is_a_day_into_the_run() {
         |lab| _ = lab.act(Action::Crash(NodeId(0))),
         |lab| playback::step_back(&mut lab.workspace, Side::A),
         |lab| playback::branches::fork(&mut lab.workspace, Side::A),
-        |lab| lab.fault_search.start(&mut lab.workspace, Side::A, 1),
+        |lab| lab.check.fault_search.start(&mut lab.workspace, Side::A, 1),
         |lab| lab.start_comparison(),
         |lab| _ = lab.tick(16.0, &mut || false),
     ];
@@ -181,7 +181,7 @@ fn no_action_waits_for_a_link_that_is_a_day_into_the_run() {
     }
     assert!(has_notice(&lab, "still being replayed"));
     lab.update_diagram(Side::A);
-    let (recording, _) = lab.views[Side::A].spacetime.shown().expect("it was recorded");
+    let (recording, _) = lab.inspect.views[Side::A].spacetime.shown().expect("it was recorded");
     assert!(recording.to <= lab.run(Side::A).session.now());
 }
 
@@ -239,7 +239,7 @@ fn the_map_and_why_claim_only_what_the_run_proves() {
     assert_eq!(node(&lab, 2).label, "running");
     let subject = lab.status(Side::A).and_then(|status| status.why).expect("Bo’s reads are stale");
     assert!(matches!(subject, Subject::StaleRead(_)));
-    lab.apply(|lab| lab.stepper.open(&mut lab.workspace, Side::A, subject));
+    lab.apply(|lab| lab.explain.stepper.open(&mut lab.workspace, Side::A, subject));
     settle(&mut lab);
     let explanation = explanation(&mut lab).expect("it is open");
     assert!(explanation.bars.iter().any(|bar| bar.text.contains("is cut")), "{explanation:?}");
@@ -266,13 +266,13 @@ fn the_map_and_why_claim_only_what_the_run_proves() {
 fn a_worker_finds_the_lines_of_an_event_until_the_run_changes() {
     let mut lab = open(COPIES_ONCE, 1_000);
     let effects = lab.dispatch(To::A, &|lab, side| {
-        lab.views[side].code.lines.request(&lab.workspace.runs[side], &mut lab.workspace.out);
+        lab.inspect.views[side].code.lines.request(&lab.workspace.runs[side], &mut lab.workspace.out);
     });
     let [Effect::Work(queue, task)] = &effects[..] else { panic!("{effects:?}") };
     work(task.clone()).into_iter().for_each(|report| lab.on_report(*queue, report));
     let lines = |lab: &Lab| -> Vec<Vec<u32>> {
         let run = lab.run(Side::A);
-        let of_event = |(id, _)| match lab.views[Side::A].code.lines.of(run, id) {
+        let of_event = |(id, _)| match lab.inspect.views[Side::A].code.lines.of(run, id) {
             Lookup::Found(effects) => Some(effects.iter().map(|effect| effect.line).collect()),
             _ => None,
         };
@@ -293,9 +293,9 @@ fn a_sweep_of_many_scripted_nodes_uses_fewer_workers_and_reports_errors() {
         lab.dispatch(To::A, &|lab, side| {
             let run = &lab.workspace.runs[side];
             for (field, text) in [("sweep-knob", "nodes"), ("sweep-values", nodes), ("sweep-seeds", "8")] {
-                lab.sweep.fill(run, field, text.to_owned());
+                lab.compare.sweep.fill(run, field, text.to_owned());
             }
-            lab.sweep.start(run, 8, 0.0, &mut lab.workspace.out);
+            lab.compare.sweep.start(run, 8, 0.0, &mut lab.workspace.out);
         })
         .into_iter()
         .filter_map(|effect| match effect {
@@ -310,7 +310,7 @@ fn a_sweep_of_many_scripted_nodes_uses_fewer_workers_and_reports_errors() {
     for report in work(tasks.remove(0)) {
         lab.on_report(JobQueue::Sweep(0), report);
     }
-    let runs = lab.sweep.runs().expect("it has started");
+    let runs = lab.compare.sweep.runs().expect("it has started");
     let warning = runs.results.stop_warning(&runs.sweep, 0).expect("a run failed");
     assert!(warning.contains("1 of 8 runs") && warning.contains("oops"), "{warning}");
 }

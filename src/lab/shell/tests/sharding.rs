@@ -72,7 +72,14 @@ fn the_chapters_figure_is_rebuilt_by_dragging_and_undone() {
     play(&mut lab, 500);
     // Another replica of A, on n2.
     lab.apply(|lab| {
-        lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(1), Some(NodeId(0)), NodeId(1), true);
+        lab.design.sharding.assign_shard(
+            &mut lab.workspace,
+            Side::A,
+            Key(1),
+            Some(NodeId(0)),
+            NodeId(1),
+            true,
+        );
     });
     assert!(
         matches!(script(&lab)[..], [StepAction::Do(Action::Reshape(Reshape::Assign(Key(1), owners)))] if owners.len() == 2)
@@ -83,12 +90,19 @@ fn the_chapters_figure_is_rebuilt_by_dragging_and_undone() {
     assert!(measured(&lab).moved.keys > 0);
     // B is moved, not copied.
     lab.apply(|lab| {
-        lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(4), Some(NodeId(1)), NodeId(0), false);
+        lab.design.sharding.assign_shard(
+            &mut lab.workspace,
+            Side::A,
+            Key(4),
+            Some(NodeId(1)),
+            NodeId(0),
+            false,
+        );
     });
     play(&mut lab, 4_000);
     assert_eq!(shown(&lab), "A n1+n2, B n1, C n1+n2");
     // And C only on n1.
-    lab.apply(|lab| lab.sharding.remove_replica(&mut lab.workspace, Side::A, Key(8), NodeId(1)));
+    lab.apply(|lab| lab.design.sharding.remove_replica(&mut lab.workspace, Side::A, Key(8), NodeId(1)));
     play(&mut lab, 4_000);
     assert_eq!(shown(&lab), "A n1+n2, B n1, C n1");
     for _ in 0..3 {
@@ -177,34 +191,34 @@ fn a_split_point_is_dragged_nudged_and_put_into_force() {
     play(&mut lab, 300);
     let from = split(&lab).shards[1].first;
     let to = Key(from.0 - 5);
-    lab.apply(|lab| lab.sharding.drag_split_point(&mut lab.workspace, Side::A, from, Key(90), false));
-    let held = lab.sharding.drag(Side::A).expect("it is held").to;
+    lab.apply(|lab| lab.design.sharding.drag_split_point(&mut lab.workspace, Side::A, from, Key(90), false));
+    let held = lab.design.sharding.drag(Side::A).expect("it is held").to;
     assert!(held.0 < 50, "not past the next split point: {held:?}");
-    lab.apply(|lab| lab.sharding.drop_split_point(&mut lab.workspace, Side::A));
+    lab.apply(|lab| lab.design.sharding.drop_split_point(&mut lab.workspace, Side::A));
     assert!(
         matches!(script(&lab)[..], [StepAction::Do(Action::Reshape(Reshape::Shift(_, to)))] if to.0 == held.0)
     );
     lab.undo();
     frames(&mut lab, 400);
-    lab.apply(|lab| lab.sharding.drag_split_point(&mut lab.workspace, Side::A, from, to, false));
+    lab.apply(|lab| lab.design.sharding.drag_split_point(&mut lab.workspace, Side::A, from, to, false));
     assert!(lab.is_holding() && script(&lab).is_empty(), "not before the hand lets go");
-    lab.apply(|lab| lab.sharding.drop_split_point(&mut lab.workspace, Side::A));
+    lab.apply(|lab| lab.design.sharding.drop_split_point(&mut lab.workspace, Side::A));
     assert!(
         matches!(script(&lab)[..], [StepAction::Do(Action::Reshape(Reshape::Shift(Key(old), Key(new))))] if (*old, *new) == (from.0, to.0))
     );
     play(&mut lab, 4_000);
     assert_eq!(split(&lab).shards[1].first, to);
     for _ in 0..3 {
-        lab.apply(|lab| lab.sharding.nudge_split_point(&mut lab.workspace, Side::A, to, 1));
+        lab.apply(|lab| lab.design.sharding.nudge_split_point(&mut lab.workspace, Side::A, to, 1));
     }
     assert_eq!(script(&lab).len(), 1, "it waits until the keys rest");
     frames(&mut lab, 1_000);
     assert!(
         matches!(script(&lab)[..], [_, StepAction::Do(Action::Reshape(Reshape::Shift(_, there)))] if there.0 == to.0 + 3)
     );
-    lab.apply(|lab| lab.sharding.nudge_split_point(&mut lab.workspace, Side::A, to, 1));
-    lab.apply(|lab| lab.sharding.nudge_split_point(&mut lab.workspace, Side::A, to, -1));
-    lab.apply(|lab| lab.sharding.drop_split_point(&mut lab.workspace, Side::A));
+    lab.apply(|lab| lab.design.sharding.nudge_split_point(&mut lab.workspace, Side::A, to, 1));
+    lab.apply(|lab| lab.design.sharding.nudge_split_point(&mut lab.workspace, Side::A, to, -1));
+    lab.apply(|lab| lab.design.sharding.drop_split_point(&mut lab.workspace, Side::A));
     assert_eq!(script(&lab).len(), 2, "back where it was is no change");
 }
 
@@ -216,25 +230,31 @@ fn a_locked_split_is_refused_whatever_is_tried() {
         |lab| lab.enter("partitioning.chunk", &Entry::Number(3.0), true),
         |lab| {
             lab.apply(|lab| {
-                lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(0), None, NodeId(1), true);
+                lab.design.sharding.assign_shard(&mut lab.workspace, Side::A, Key(0), None, NodeId(1), true);
             });
         },
-        |lab| lab.apply(|lab| lab.sharding.remove_replica(&mut lab.workspace, Side::A, Key(8), NodeId(1))),
-        |lab| lab.set_membership(NodeId(1), false),
-        |lab| lab.apply(|lab| lab.sharding.nudge_split_point(&mut lab.workspace, Side::A, Key(4), 1)),
         |lab| {
             lab.apply(|lab| {
-                lab.sharding.drag_split_point(&mut lab.workspace, Side::A, Key(4), Key(5), false);
+                lab.design.sharding.remove_replica(&mut lab.workspace, Side::A, Key(8), NodeId(1))
+            })
+        },
+        |lab| lab.set_membership(NodeId(1), false),
+        |lab| lab.apply(|lab| lab.design.sharding.nudge_split_point(&mut lab.workspace, Side::A, Key(4), 1)),
+        |lab| {
+            lab.apply(|lab| {
+                lab.design.sharding.drag_split_point(&mut lab.workspace, Side::A, Key(4), Key(5), false);
             });
         },
-        |lab| lab.apply(|lab| lab.sharding.reshape(&mut lab.workspace, Side::A, Reshape::Merge(Key(4)))),
+        |lab| {
+            lab.apply(|lab| lab.design.sharding.reshape(&mut lab.workspace, Side::A, Reshape::Merge(Key(4))))
+        },
     ];
     for (number, tries) in tries.iter().enumerate() {
         let mut lab = lab();
         assert!(lab.load(scenario.clone()));
         play(&mut lab, 100);
         tries(&mut lab);
-        lab.apply(|lab| lab.sharding.drop_split_point(&mut lab.workspace, Side::A));
+        lab.apply(|lab| lab.design.sharding.drop_split_point(&mut lab.workspace, Side::A));
         assert!(script(&lab).is_empty(), "{number}");
         assert!(
             lab.workspace.out.notices().iter().any(|notice| notice.text.contains("has locked")),
@@ -305,7 +325,8 @@ fn any_run_can_be_split_by_every_scheme_and_put_together_again() {
             let before = script(&lab).len();
             lab.enter(&control.name, &entry, true);
             frames(&mut lab, 200);
-            let now = lab.setup.control(Side::A, lab.run(Side::A), &control.name).expect("it is there");
+            let now =
+                lab.design.setup.control(Side::A, lab.run(Side::A), &control.name).expect("it is there");
             assert_eq!(now.value(), entry, "{} of {}", control.name, about.id);
             assert!(script(&lab).len() == before || live, "{} is an action", control.name);
         }

@@ -44,8 +44,8 @@ fn only_locked_actions_are_refused_with_a_reason() {
         (Lock::Faults, &|lab| {
             lab.act(Action::Cut(n1, n2));
         }),
-        (Lock::Faults, &|lab| lab.apply(|lab| lab.setup.add_faults(&mut lab.workspace))),
-        (Lock::Faults, &|lab| lab.apply(|lab| lab.setup.add_wear(&mut lab.workspace))),
+        (Lock::Faults, &|lab| lab.apply(|lab| lab.design.setup.add_faults(&mut lab.workspace))),
+        (Lock::Faults, &|lab| lab.apply(|lab| lab.design.setup.add_wear(&mut lab.workspace))),
         (Lock::Workload, &|lab| lab.enter("think_ms", &Entry::Number(3.0), true)),
         (Lock::Protocol, &|lab| lab.enter("base_ms", &Entry::Number(3.0), true)),
         (Lock::Protocol, &|lab| lab.switch_protocol("quorum")),
@@ -134,8 +134,8 @@ fn a_local_address_gets_a_warning() {
 #[test]
 fn a_single_file_without_a_site_offers_no_qr_code_and_no_embed() {
     let mut lab = Lab::new("?lab/", "#/lab", &Preferences::default());
-    lab.share.open(&mut lab.workspace);
-    assert!(lab.share.card().expect("it is open").code().is_err());
+    lab.teach.share.open(&mut lab.workspace);
+    assert!(lab.teach.share.card().expect("it is open").code().is_err());
     assert_eq!(lab.snippet(Side::A), None);
 }
 
@@ -146,7 +146,7 @@ fn a_link_opens_the_same_run_and_is_verified() {
     frames(&mut sender, 2_000);
     sender.act_by_menu(Action::Crash(NodeId(2)));
     frames(&mut sender, 2_000);
-    let effects = sender.dispatch(To::A, &|lab, _| lab.share.open(&mut lab.workspace));
+    let effects = sender.dispatch(To::A, &|lab, _| lab.teach.share.open(&mut lab.workspace));
     let address = effects
         .iter()
         .find_map(|effect| match effect {
@@ -155,7 +155,7 @@ fn a_link_opens_the_same_run_and_is_verified() {
         })
         .expect("the link goes to the clipboard");
     assert!(address.starts_with(&format!("{BASE}#/lab/3.")));
-    assert_eq!(sender.share.card().expect("and is shown").address, address);
+    assert_eq!(sender.teach.share.card().expect("and is shown").address, address);
 
     let hash = &address[BASE.len()..];
     let mut receiver = Lab::new(BASE, hash, &Preferences::default());
@@ -243,8 +243,8 @@ fn a_links_panel_is_scrolled_to_and_share_says_if_an_embed_omits_it() {
         let mut lab =
             Lab::new("https://example.org/", &format!("#/lab/{code}?{view}"), &Preferences::default());
         assert_eq!(lab.tick(0.0, &mut || true).contains(&Effect::Show("panel")), scrolls, "{view}");
-        lab.share.open(&mut lab.workspace);
-        assert_eq!(lab.share.card().expect("open").embed.omission(lab.page()), omission, "{view}");
+        lab.teach.share.open(&mut lab.workspace);
+        assert_eq!(lab.teach.share.card().expect("open").embed.omission(lab.page()), omission, "{view}");
     }
 }
 
@@ -252,17 +252,19 @@ fn a_links_panel_is_scrolled_to_and_share_says_if_an_embed_omits_it() {
 fn an_open_card_follows_the_run_and_keeps_its_locks() {
     let mut lab = lab();
     lab.act_by_menu(Action::Crash(NodeId(2)));
-    lab.apply(|lab| lab.share.open(&mut lab.workspace));
-    lab.apply(|lab| lab.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Faults));
+    lab.apply(|lab| lab.teach.share.open(&mut lab.workspace));
+    lab.apply(|lab| {
+        lab.teach.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Faults)
+    });
     let changes: [fn(&mut Lab); 2] =
         [|lab| crate::results::reset::reset(&mut lab.workspace), |lab| _ = lab.act(Action::Crash(NodeId(1)))];
     for change in changes {
-        let before = lab.share.card().expect("it is open").run.clone();
+        let before = lab.teach.share.card().expect("it is open").run.clone();
         lab.apply(change);
         lab.workspace.clock.playing = false;
         frames(&mut lab, 100);
         let now = lab.run(Side::A).session.link_with([Lock::Faults].into()).ok();
         assert_ne!(now, before);
-        assert_eq!(lab.share.card().expect("it stays open").run, now);
+        assert_eq!(lab.teach.share.card().expect("it stays open").run, now);
     }
 }

@@ -17,9 +17,9 @@ fn crashes_by_wear_go_into_the_script_and_out_again() {
     for (control, value) in [("plan_mtbf_ms", 400.0), ("plan_mttr_ms", 100.0), ("plan_length_ms", 5_000.0)] {
         lab.enter(control, &Entry::Number(value), true);
     }
-    let fault_summary = lab.setup.faults().wear_summary(lab.run(Side::A).session.now());
+    let fault_summary = lab.design.setup.faults().wear_summary(lab.run(Side::A).session.now());
     assert!(fault_summary.starts_with("Each node is up 80"), "{fault_summary}");
-    lab.apply(|lab| lab.setup.add_wear(&mut lab.workspace));
+    lab.apply(|lab| lab.design.setup.add_wear(&mut lab.workspace));
     let count = |lab: &Lab, wanted: fn(&StepAction) -> bool| {
         lab.run(Side::A).session.scenario().script.iter().filter(|step| wanted(&step.action)).count()
     };
@@ -32,7 +32,7 @@ fn crashes_by_wear_go_into_the_script_and_out_again() {
     lab.undo();
     assert!(lab.run(Side::A).session.scenario().script.is_empty(), "one undo");
     lab.enter("plan_region_mtbf_ms", &Entry::Number(900.0), true);
-    let fault_summary = lab.setup.faults().wear_summary(lab.run(Side::A).session.now());
+    let fault_summary = lab.design.setup.faults().wear_summary(lab.run(Side::A).session.now());
     assert!(
         fault_summary.starts_with("Each node is up 72") && fault_summary.contains("its region"),
         "{fault_summary}"
@@ -118,8 +118,8 @@ fn percentiles_and_seconds_are_those_of_the_run() {
     }
     frames(&mut lab, 8_000);
     lab.run_mut(Side::A).session.metrics();
-    lab.views[Side::A].charts.choose_chart(crate::inspect::charts::choice::ChartKind::Availability);
-    let figure = lab.views[Side::A].charts.draw(&mut lab.workspace.runs[Side::A], "all", &[]);
+    lab.inspect.views[Side::A].charts.choose_chart(crate::inspect::charts::choice::ChartKind::Availability);
+    let figure = lab.inspect.views[Side::A].charts.draw(&mut lab.workspace.runs[Side::A], "all", &[]);
     assert!(
         figure.notes[0].contains("of the time") && figure.notes[0].contains("nines"),
         "{:?}",

@@ -339,7 +339,7 @@ mod tests {
             Lab::new("https://example.org/", &format!("#/chapter/1/{slug}"), &Preferences::default());
         let effects = lab.tick(0.0, &mut || true);
         assert!(effects.contains(&Effect::Fetch(SCENES.to_owned())));
-        lab.dispatch(To::A, &|lab, _| lab.guided.receive_scenes(&mut lab.workspace, Some(text)));
+        lab.dispatch(To::A, &|lab, _| lab.teach.guided.receive_scenes(&mut lab.workspace, Some(text)));
         lab
     }
 
@@ -355,7 +355,7 @@ mod tests {
 
     /// The sentence, the buttons, and whether the scene is over.
     fn offered(lab: &Lab) -> (String, Vec<Press>, bool) {
-        let (scene, guide) = lab.guided.current(&lab.workspace).expect("a scene is open");
+        let (scene, guide) = lab.teach.guided.current(&lab.workspace).expect("a scene is open");
         let dialogue = guide.dialogue(scene);
         let buttons = dialogue.buttons(Vec::new());
         let (sentence, place) = (dialogue.sentence(), &scene.slug);
@@ -368,7 +368,7 @@ mod tests {
     #[test]
     #[ignore = "slow"]
     fn every_guided_scene_can_be_played_by_its_buttons_and_its_claims_hold() {
-        for scene in open("").guided.scenes() {
+        for scene in open("").teach.guided.scenes() {
             for choice in 0..2 {
                 let mut lab = open(&scene.slug);
                 while !offered(&lab).2 {
@@ -392,7 +392,7 @@ mod tests {
                     }
                     watch(&mut lab);
                 }
-                let (_, guide) = lab.guided.current(&lab.workspace).expect("a scene is open");
+                let (_, guide) = lab.teach.guided.current(&lab.workspace).expect("a scene is open");
                 let dialogue = guide.dialogue(scene);
                 for claim in scene.beats.iter().flat_map(|beat| &beat.claims) {
                     let mut measured = Vec::new();
@@ -405,7 +405,7 @@ mod tests {
                     let told = dialogue.render(text);
                     assert!(!told.contains(['{', '…']), "{}: {told}", scene.slug);
                 }
-                assert!(lab.guided.played().contains(&scene.slug), "{}", scene.slug);
+                assert!(lab.teach.guided.played().contains(&scene.slug), "{}", scene.slug);
             }
         }
     }
@@ -425,8 +425,8 @@ mod tests {
     fn a_badge_explains_itself_without_stopping_the_scene() {
         let mut lab = open("strong-against-eventual");
         lab.dispatch(To::A, &|lab, _| lab.press_scene_button(Press::Go));
-        lab.stepper.open(&mut lab.workspace, Side::B, Subject::OverwrittenWrite(OpId(0)));
-        assert!(lab.workspace.clock.playing && lab.stepper.subject().is_none());
+        lab.explain.stepper.open(&mut lab.workspace, Side::B, Subject::OverwrittenWrite(OpId(0)));
+        assert!(lab.workspace.clock.playing && lab.explain.stepper.subject().is_none());
         assert!(lab.workspace.out.notices().iter().any(|notice| notice.text.contains("concurrent write")));
     }
 
@@ -439,7 +439,7 @@ mod tests {
         let points = [Press::Go, Press::Go, Press::Answer(0)].map(|press| {
             lab.dispatch(To::A, &|lab, _| lab.press_scene_button(press));
             watch(&mut lab);
-            lab.guided.plot(&lab.workspace).map(|plot| plot.taken)
+            lab.teach.guided.plot(&lab.workspace).map(|plot| plot.taken)
         });
         assert_eq!(points, [None, None, Some(2)]);
         assert_eq!(lab.workspace.runs[Side::A].names.nodes, ["Oslo"]);
@@ -447,7 +447,7 @@ mod tests {
 
     #[test]
     fn every_scene_asks_for_predictions_and_reveals_each() {
-        for scene in open("").guided.scenes() {
+        for scene in open("").teach.guided.scenes() {
             let bets = scene.beats.iter().filter(|beat| matches!(beat.cue, Cue::Bet(_))).count();
             let told =
                 scene.beats.iter().filter(|beat| beat.say.iter().any(|say| say.text.contains(BET))).count();
@@ -482,7 +482,7 @@ mod tests {
 
     /// The numbers in the column.
     fn figures(lab: &Lab) -> Vec<String> {
-        let (scene, guide) = lab.guided.current(&lab.workspace).expect("a scene is open");
+        let (scene, guide) = lab.teach.guided.current(&lab.workspace).expect("a scene is open");
         let cells = match column::reading(scene, guide) {
             Some(Reading::Meter { row, has_before, .. }) => row.cells[usize::from(!has_before)..].to_vec(),
             Some(Reading::Table { rows, .. }) => rows.into_iter().flat_map(|row| row.cells).collect(),
@@ -571,7 +571,7 @@ mod tests {
         assert_eq!(design(lab), design(scene));
 
         skip_to(scene, "every rule has a price");
-        let (story, guide) = scene.guided.current(&scene.workspace).expect("a scene is open");
+        let (story, guide) = scene.teach.guided.current(&scene.workspace).expect("a scene is open");
         let route = column::lab_route(story, guide, scene.run(Side::A)).expect("it leads to the lab");
         let lab = &mut page(&route.print());
         assert_eq!(trade::tests::offered(lab), "Keep reads fresh");
@@ -636,15 +636,15 @@ mod tests {
         let seen = |lab: &mut Lab| {
             watch(lab);
             let hashes: Vec<u64> = lab.workspace.runs.all().map(|run| run.session.hash()).collect();
-            (offered(lab), hashes, lab.guided.place(&lab.workspace))
+            (offered(lab), hashes, lab.teach.guided.place(&lab.workspace))
         };
         let packed = packed_scenes(Stage::Cluster);
         let reopened = |slug: &str, place: &str, is_revisit| {
             let mut lab = open_from(slug, &packed);
-            lab.dispatch(To::A, &|lab, _| lab.guided.resume(&mut lab.workspace, place, is_revisit));
+            lab.dispatch(To::A, &|lab, _| lab.teach.guided.resume(&mut lab.workspace, place, is_revisit));
             lab
         };
-        for scene in open("").guided.scenes() {
+        for scene in open("").teach.guided.scenes() {
             let mut lab = open_from(&scene.slug, &packed);
             let start = seen(&mut lab);
             while !offered(&lab).2 {
@@ -652,13 +652,13 @@ mod tests {
                 let press = dialogue.next_press(&dialogue.buttons(Vec::new())).expect("a way on");
                 drop(dialogue);
                 lab.dispatch(To::A, &|lab, _| lab.press_scene_button(press));
-                let playing = lab.guided.place(&lab.workspace).expect("short");
+                let playing = lab.teach.guided.place(&lab.workspace).expect("short");
                 let ended = seen(&mut lab);
                 for place in [&playing, ended.2.as_ref().expect("short")] {
                     assert_eq!(seen(&mut reopened(&scene.slug, place, true)), ended, "{}", scene.slug);
                 }
             }
-            let end = lab.guided.place(&lab.workspace).expect("short");
+            let end = lab.teach.guided.place(&lab.workspace).expect("short");
             for (place, is_revisit) in
                 [(&*end, false), (&format!("9{end}"), true), (&format!("{end};x"), true)]
             {
@@ -675,6 +675,6 @@ mod tests {
         let mut old = lab.run(Side::A).session.scenario().clone();
         old.title = "How long is a cluster down when its leader crashes?".to_owned();
         assert!(lab.workspace.replace(old));
-        assert_eq!(after(lab, |lab| lab.guided.follow_route(&mut lab.workspace)), first);
+        assert_eq!(after(lab, |lab| lab.teach.guided.follow_route(&mut lab.workspace)), first);
     }
 }

@@ -87,15 +87,15 @@ mod tests {
     }
 
     fn table(lab: &Lab) -> Option<Table> {
-        lab.trade.table(lab.run(Side::A))
+        lab.compare.trade.table(lab.run(Side::A))
     }
 
     /// Presents two copies of the slide.
     fn present(lab: &mut Lab) -> Lab {
         for _ in 0..2 {
-            lab.apply(|lab| lab.present.add_open_run(&mut lab.workspace, &lab.guided));
+            lab.apply(|lab| lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided));
         }
-        let mut class = page(&format!("#/present/{}", list::write(lab.present.list())));
+        let mut class = page(&format!("#/present/{}", list::write(lab.teach.present.list())));
         until_idle(&mut class, |_| {});
         class
     }
@@ -107,7 +107,8 @@ mod tests {
                 return;
             }
             assert!(
-                class.present.step() == Step::Revealed || table(class).is_none() && !class.shows_meters()
+                class.teach.present.step() == Step::Revealed
+                    || table(class).is_none() && !class.shows_meters()
             );
             until_idle(class, Lab::advance_slide);
         }
@@ -133,20 +134,20 @@ mod tests {
             play_on(&mut lab, 12_000);
             try_remedies(&mut lab);
             let (saved, mut class) = (table(&lab).expect("it is open"), present(&mut lab));
-            assert_eq!(class.present.showing().change.as_ref(), Some(&saved.designs));
-            assert_eq!(class.present.asked_at(), last_fault.unwrap_or(lab.run(Side::A).session.now()));
+            assert_eq!(class.teach.present.showing().change.as_ref(), Some(&saved.designs));
+            assert_eq!(class.teach.present.asked_at(), last_fault.unwrap_or(lab.run(Side::A).session.now()));
             assert_eq!(class.run(Side::A).cut_links().next().is_some(), has_faults);
             assert!(class.page().mode.slide.hides_load, "it would give the answer away");
             reveal(&mut class);
             assert_eq!(table(&class).as_ref(), Some(&saved));
-            assert!(!class.trade.has_button());
+            assert!(!class.compare.trade.has_button());
             until_idle(&mut class, Lab::rewind_slide);
-            assert!(class.present.hides() && table(&class).is_none());
+            assert!(class.teach.present.hides() && table(&class).is_none());
             reveal(&mut class);
             for press in [Lab::advance_slide, Lab::rewind_slide] {
                 until_idle(&mut class, press);
             }
-            assert_eq!((class.present.at(), table(&class)), (Some(0), Some(saved)));
+            assert_eq!((class.teach.present.at(), table(&class)), (Some(0), Some(saved)));
         }
     }
 
@@ -158,14 +159,15 @@ mod tests {
         play_on(&mut lab, 4_000);
         until_idle(&mut lab, |lab| lab.open_steps(Start::Step(3)));
         let mut class = present(&mut lab);
-        let place =
-            |lab: &Lab| (lab.stepper.current().map(|(_, index)| index), lab.run(Side::A).session.now());
+        let place = |lab: &Lab| {
+            (lab.explain.stepper.current().map(|(_, index)| index), lab.run(Side::A).session.now())
+        };
         assert_eq!(place(&class), (None, crashed));
         reveal(&mut class);
         assert_eq!(place(&class), place(&lab));
         until_idle(&mut class, Lab::advance_slide);
-        assert_eq!((class.present.at(), place(&class)), (Some(1), (None, crashed)));
+        assert_eq!((class.teach.present.at(), place(&class)), (Some(1), (None, crashed)));
         until_idle(&mut class, Lab::rewind_slide);
-        assert_eq!((class.present.at(), place(&class)), (Some(0), place(&lab)));
+        assert_eq!((class.teach.present.at(), place(&class)), (Some(0), place(&lab)));
     }
 }

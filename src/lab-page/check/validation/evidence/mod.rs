@@ -12,8 +12,8 @@ use crate::state::widgets::prelude::*;
 #[component]
 pub(crate) fn EvidenceView(HandleProps { handle }: &HandleProps) -> Html {
     let lab = handle.read();
-    let evidence = &lab.evidence;
-    let full = handle.on(|lab, _, _: Event| lab.evidence.toggle_full());
+    let evidence = &lab.check.evidence;
+    let full = handle.on(|lab, _, _: Event| lab.check.evidence.toggle_full());
     let all = evidence.figures().values().flatten();
     let (count, agree) = (all.clone().count(), all.filter(|figure| figure.agrees()).count());
     html! {
@@ -26,13 +26,13 @@ pub(crate) fn EvidenceView(HandleProps { handle }: &HandleProps) -> Html {
             <p class="buttons">
                 if evidence.queue().is_empty() {
                     <button type="button" class="primary" data-control="evidence-all"
-                        onclick={handle.press(|lab, _| lab.evidence.measure(&mut lab.workspace.out, HEADINGS))}>{ texts::MEASURE_ALL }</button>
+                        onclick={handle.press(|lab, _| lab.check.evidence.measure(&mut lab.workspace.out, HEADINGS))}>{ texts::MEASURE_ALL }</button>
                 } else {
-                    { press("evidence-stop", texts::STOP, handle.press(|lab, _| lab.evidence.stop(&mut lab.workspace.out))) }
+                    { press("evidence-stop", texts::STOP, handle.press(|lab, _| lab.check.evidence.stop(&mut lab.workspace.out))) }
                 }
                 <label class="check"><input type="checkbox" data-control="evidence-full" checked={evidence.is_full()} onchange={full} />
                     { texts::MORE_TRIALS }</label>
-                if count > 0 { { link("evidence-csv", texts::SAVE_AS_CSV, handle.press(|lab, _| lab.evidence.save(&mut lab.workspace.out))) } }
+                if count > 0 { { link("evidence-csv", texts::SAVE_AS_CSV, handle.press(|lab, _| lab.check.evidence.save(&mut lab.workspace.out))) } }
             </p>
             <p role="status" class="small">
                 if count == 0 { { texts::NOT_MEASURED } } else { { texts::measured(count, agree) } }
@@ -57,7 +57,7 @@ fn group(evidence: &Evidence, heading: Heading, handle: &Handle) -> Html {
             <header>
                 <h3>{ heading.title }</h3>
                 <button type="button" disabled={place.is_some()}
-                    onclick={handle.press(move |lab, _| lab.evidence.measure(&mut lab.workspace.out, [heading]))}>{ words }</button>
+                    onclick={handle.press(move |lab, _| lab.check.evidence.measure(&mut lab.workspace.out, [heading]))}>{ words }</button>
             </header>
             <p>{ heading.about }</p>
             <p class="small">{ heading.source }</p>

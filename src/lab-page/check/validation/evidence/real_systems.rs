@@ -16,10 +16,10 @@ use crate::state::widgets::prelude::*;
 
 #[component]
 pub(super) fn RealSystemsView(HandleProps { handle }: &HandleProps) -> Html {
-    let compare = |lab: &mut Lab, _| lab.real_systems.compare(&mut lab.workspace.out);
+    let compare = |lab: &mut Lab, _| lab.check.real_systems.compare(&mut lab.workspace.out);
     let starter = handle.clone();
     use_effect_with((), move |()| starter.act(compare));
-    let state = handle.read().real_systems.clone();
+    let state = handle.read().check.real_systems.clone();
     let (status, words) = match &state {
         RealSystems::NotStarted | RealSystems::Running => ("running", texts::SIMULATING.to_owned()),
         RealSystems::Failed => ("failed", texts::NOT_SIMULATED.to_owned()),

@@ -9,7 +9,7 @@ use crate::design::setup::texts;
 use crate::state::widgets::prelude::*;
 
 pub(super) fn faults(lab: &Lab, handle: &Handle) -> Html {
-    let (now, mut plan) = (lab.shown_run().session.now(), lab.setup.faults().clone());
+    let (now, mut plan) = (lab.shown_run().session.now(), lab.design.setup.faults().clone());
     let tolerances = lab.shown_run().session.contract().tolerances;
     let kind = |&fault: &Fault| {
         let tolerance = tolerances.iter().find(|tolerance| tolerance.fault == fault);
@@ -19,7 +19,7 @@ pub(super) fn faults(lab: &Lab, handle: &Handle) -> Html {
         html! {
             <label class="check">
                 <input type="checkbox" data-fault={fault.id()} checked={plan.chosen().contains(&fault)}
-                    onchange={handle.on(move |lab, _, _: Event| lab.setup.toggle_fault(fault))} />
+                    onchange={handle.on(move |lab, _, _: Event| lab.design.setup.toggle_fault(fault))} />
                 <span>{ fault.title() }
                     if outside { <span class="unit">{ texts::NOT_SURVIVED }</span> }</span>
             </label>
@@ -38,11 +38,11 @@ pub(super) fn faults(lab: &Lab, handle: &Handle) -> Html {
             { for list(AppliesFrom::Now, |form| plan.faults(now, form)).into_iter().map(row) }
             <p class="small" role="status">{ plan.fault_summary(now) }</p>
             <button type="button" data-control="add-faults" disabled={plan.chosen().is_empty()}
-                onclick={handle.press(|lab, _| lab.setup.add_faults(&mut lab.workspace))}>{ texts::ADD_FAULTS }</button>
+                onclick={handle.press(|lab, _| lab.design.setup.add_faults(&mut lab.workspace))}>{ texts::ADD_FAULTS }</button>
             <h3 class="kicker">{ texts::OR_WEAR }</h3>
             { for list(AppliesFrom::Now, |form| plan.wear(form)).into_iter().map(row) }
             <p class="small">{ plan.wear_summary(now) }</p>
-            <button type="button" data-control="add-wear" onclick={handle.press(|lab, _| lab.setup.add_wear(&mut lab.workspace))}>{ texts::ADD_WEAR }</button>
+            <button type="button" data-control="add-wear" onclick={handle.press(|lab, _| lab.design.setup.add_wear(&mut lab.workspace))}>{ texts::ADD_WEAR }</button>
         </details>
     }
 }

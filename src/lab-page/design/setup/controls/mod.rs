@@ -34,7 +34,7 @@ fn SettingsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let locked = |lock| lab.shown_run().is_locked(lock);
     let forbidden = |part| lab.page().forbids(part);
     let rule = |part| html! { if forbidden(part) { <p class="small locked-why">{ texts::NOT_IN_THIS_ASSIGNMENT }</p> } };
-    if lab.assignments.challenge(lab.page()).is_some() {
+    if lab.teach.assignments.challenge(lab.page()).is_some() {
         return permitted_only(lab, handle);
     }
     html! {
@@ -180,7 +180,7 @@ fn permitted_only(lab: &Lab, handle: &Handle) -> Html {
 /// While its slider is dragged, it shows the slider's value.
 fn row(lab: &Lab, mut control: Control, handle: &Handle) -> Html {
     if let (Some(Entry::Number(draft)), Field::Number { value, .. }) =
-        (lab.setup.draft(lab.shown_side(), &control.name), &mut control.field)
+        (lab.design.setup.draft(lab.shown_side(), &control.name), &mut control.field)
     {
         *value = *draft;
     }
@@ -196,15 +196,15 @@ fn why(lab: &Lab, lock: Lock) -> Html {
 fn client_picker(lab: &Lab, handle: &Handle) -> Html {
     let choose = handle
         .to(To::Each)
-        .enter(|lab, side, client| lab.setup.choose_client(side, client.parse().ok().map(ClientId)));
-    let chosen = lab.setup.client(lab.shown_side()).map(|client| client.0);
+        .enter(|lab, side, client| lab.design.setup.choose_client(side, client.parse().ok().map(ClientId)));
+    let chosen = lab.design.setup.client(lab.shown_side()).map(|client| client.0);
     let words = ["workload-of", "client", texts::FOR, texts::ALL_CLIENTS];
     all_or_one(words, &lab.shown_run().names.clients, chosen, choose)
 }
 
 /// Operations that the protocol doesn't support are collapsed, with the reason.
 fn workload(lab: &Lab, handle: &Handle) -> Html {
-    let Some(client) = lab.setup.clients(lab.shown_side(), lab.shown_run()).first().copied() else {
+    let Some(client) = lab.design.setup.clients(lab.shown_side(), lab.shown_run()).first().copied() else {
         return Html::default();
     };
     let is_retries_only = lab.page().forbids(Permission::Clients) && !lab.page().forbids(Permission::Retries);

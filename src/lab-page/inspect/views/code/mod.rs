@@ -27,7 +27,7 @@ type Files = BTreeMap<&'static str, Fetched>;
 
 #[component]
 fn Code(HandleProps { handle }: &HandleProps) -> Html {
-    handle.look(|lab, side| lab.views[side].code.follow(&mut lab.workspace, side));
+    handle.look(|lab, side| lab.inspect.views[side].code.follow(&mut lab.workspace, side));
     let lab = &*handle.read();
     let code = &lab.shown_views().code;
     let trace = lab.shown_run().session.cluster().trace();
@@ -65,7 +65,7 @@ fn Code(HandleProps { handle }: &HandleProps) -> Html {
         let files = files.clone();
         handle.listen(move |handle, _: MouseEvent| {
             files.borrow_mut().retain(|_, file| !matches!(file, Fetched::Missing));
-            handle.act(move |lab, side| lab.views[side].code.choose_function(number));
+            handle.act(move |lab, side| lab.inspect.views[side].code.choose_function(number));
         })
     };
 
@@ -87,8 +87,8 @@ fn Code(HandleProps { handle }: &HandleProps) -> Html {
                 }
                 if let Some(node) = node {
                     <div class="code-steps" role="group" aria-label={texts::events_at(node)}>
-                        { press("code-previous", texts::previous_at(node), handle.press(|lab, side| lab.views[side].code.go_to_handled(&mut lab.workspace, side, false))) }
-                        { press("code-next", texts::next_at(node), handle.press(|lab, side| lab.views[side].code.go_to_handled(&mut lab.workspace, side, true))) }
+                        { press("code-previous", texts::previous_at(node), handle.press(|lab, side| lab.inspect.views[side].code.go_to_handled(&mut lab.workspace, side, false))) }
+                        { press("code-next", texts::next_at(node), handle.press(|lab, side| lab.inspect.views[side].code.go_to_handled(&mut lab.workspace, side, true))) }
                     </div>
                 }
             </header>
@@ -193,7 +193,7 @@ fn foot(file: Option<&Fetched>, expanded: bool, handle: &Handle) -> Html {
             <span class={classes!("code-note", class)} data-compiled={is_compiled.map(|is| is.to_string())}>{ note }</span>
             if is_compiled.is_some() {
                 { buttons::link("code-expand", if expanded { texts::ONLY_FUNCTION } else { texts::WHOLE_FILE },
-                    handle.press(move |lab, side| lab.views[side].code.show_file(!expanded))) }
+                    handle.press(move |lab, side| lab.inspect.views[side].code.show_file(!expanded))) }
             }
         </footer>
     }

@@ -14,7 +14,7 @@ fn an_event_has_its_code_or_says_why_not() {
         let html;
         (lab, html) = picture(lab, "code");
         assert!(html.contains(&format!("data-event=\"{index}\"")), "{html}");
-        if lab.views[Side::A].code.function().is_some() {
+        if lab.inspect.views[Side::A].code.function().is_some() {
             with += 1;
             assert!(html.contains("data-function=") && html.contains(texts::HANDLING), "{html}");
         } else {

@@ -45,13 +45,13 @@ pub(super) fn table(lab: &Lab, overview: &Overview, handle: &Handle) -> Html {
         (_, 1) => texts::ONE_KEY_DIFFERS.to_owned(),
         (_, some) => texts::keys_differ(units::grouped(some as f64)),
     };
-    let only = handle.press(|lab, side| lab.views[side].replicas.toggle_differing());
+    let only = handle.press(|lab, side| lab.inspect.views[side].replicas.toggle_differing());
     html! {
         <section class="data">
             <div class="data-controls">
                 <h3>{ texts::DATA }</h3>
                 if nodes.len() > 1 { { toggle("data-differing", texts::ONLY_DIFFERING, state.only_differing(), only) } }
-                { pages::buttons(texts::KEY_PAGES, [keys.from, PAGE, keys.listed], |lab, side, from| lab.views[side].replicas.show_keys_from(from), handle) }
+                { pages::buttons(texts::KEY_PAGES, [keys.from, PAGE, keys.listed], |lab, side, from| lab.inspect.views[side].replicas.show_keys_from(from), handle) }
             </div>
             <div class="data-scroll" tabindex="0" role="region" aria-label={texts::KEYS_OF_NODES}>
                 <table>

@@ -33,9 +33,11 @@ const GROUPS: usize = 5;
 fn NodeState(HandleProps { handle }: &HandleProps) -> Html {
     let (log_heading, log_width) = (use_node_ref(), use_state_eq(|| 400.0));
     // Opening the panel looks for the run's key afresh.
-    use_memo((), |()| handle.look(|lab, side| lab.views[side].focus = Focus::default()));
+    use_memo((), |()| handle.look(|lab, side| lab.inspect.views[side].focus = Focus::default()));
     let key = handle.look(|lab, side| {
-        lab.workspace.chosen_key().unwrap_or_else(|| lab.views[side].focus.key(&mut lab.workspace.runs[side]))
+        lab.workspace
+            .chosen_key()
+            .unwrap_or_else(|| lab.inspect.views[side].focus.key(&mut lab.workspace.runs[side]))
     });
     let lab = &*handle.read();
     let run = lab.shown_run();

@@ -27,14 +27,15 @@ pub(crate) fn Diagram(HandleProps { handle }: &HandleProps) -> Html {
     let sized = width.setter();
     let gesture = handle.listen(move |handle, gesture| match gesture {
         Gesture::Window(intent) => {
-            handle
-                .act(move |lab, side| lab.views[side].spacetime.move_axis(&lab.workspace.runs[side], intent));
+            handle.act(move |lab, side| {
+                lab.inspect.views[side].spacetime.move_axis(&lab.workspace.runs[side], intent)
+            });
         }
         // A view that is off screen has no size.
         Gesture::Sized(size) if size.width >= 1.0 => sized.set(size.width),
         Gesture::Sized(_) => {}
         Gesture::Pressed(at) => handle.act(move |lab, side| {
-            if let Some(name) = lab.views[side].spacetime.name_at(at) {
+            if let Some(name) = lab.inspect.views[side].spacetime.name_at(at) {
                 select(lab, side, Some(name));
             }
         }),
@@ -43,7 +44,7 @@ pub(crate) fn Diagram(HandleProps { handle }: &HandleProps) -> Html {
     let is_first_render = use_mut_ref(|| true).replace(false);
     let (violation, witness) = handle.look(|lab, side| {
         if is_first_render {
-            lab.views[side].spacetime.open();
+            lab.inspect.views[side].spacetime.open();
         }
         lab.update_diagram(side);
         lab.violation(side).unzip()
@@ -53,7 +54,7 @@ pub(crate) fn Diagram(HandleProps { handle }: &HandleProps) -> Html {
         drawer.look(|lab, side| {
             // The run may have moved on, if this is for a new size.
             lab.update_diagram(side);
-            lab.views[side].spacetime.picture(
+            lab.inspect.views[side].spacetime.picture(
                 &lab.workspace.runs[side],
                 canvas,
                 width,
@@ -63,7 +64,7 @@ pub(crate) fn Diagram(HandleProps { handle }: &HandleProps) -> Html {
     });
     let lab = &*handle.read();
     let side = handle.side(lab);
-    let (run, state) = (lab.run(side), &lab.views[side].spacetime);
+    let (run, state) = (lab.run(side), &lab.inspect.views[side].spacetime);
     // An operation has two events, each with its own past and future.
     let one = state.causality().first().filter(|_| run.selected_operation().is_none());
     // A screen reader user couldn't follow a list that keeps changing.
@@ -107,7 +108,7 @@ fn take(lab: &mut Lab, side: Side, input: Input) {
     if matches!(input, Input::Grab(_)) {
         lab.update_diagram(side);
     }
-    let (state, workspace) = (&mut lab.views[side].spacetime, &mut lab.workspace);
+    let (state, workspace) = (&mut lab.inspect.views[side].spacetime, &mut lab.workspace);
     match input {
         Input::Grab(grip) => state.grab(workspace, side, &grip.handle),
         Input::Move(to) => state.drag(workspace, side, to),
@@ -120,20 +121,20 @@ fn take(lab: &mut Lab, side: Side, input: Input) {
 }
 
 fn select(lab: &mut Lab, side: Side, selected: Option<Selected>) {
-    lab.views[side].spacetime.select(&mut lab.workspace.runs[side], selected, &mut lab.workspace.out);
+    lab.inspect.views[side].spacetime.select(&mut lab.workspace.runs[side], selected, &mut lab.workspace.out);
 }
 
 /// The line below the diagram: the selection and its edits, or else a hint.
 fn words(lab: &Lab, handle: &Handle) -> Html {
     let side = handle.side(lab);
-    let (run, state) = (lab.run(side), &lab.views[side].spacetime);
+    let (run, state) = (lab.run(side), &lab.inspect.views[side].spacetime);
     let (selected, causes) = (narration::selected(run, state), narration::causes(run, state));
     let note = narration::note(run, state);
     let choices = state.menu(run).into_iter().flat_map(|menu| {
         let message = menu.message;
         menu.choices.into_iter().map(move |choice| {
             let choose = handle.press(move |lab, side| {
-                lab.views[side].spacetime.choose(&mut lab.workspace, side, message, choice);
+                lab.inspect.views[side].spacetime.choose(&mut lab.workspace, side, message, choice);
             });
             press(format!("message-{}", choice.id()), choice.label(), choose)
         })
@@ -143,7 +144,7 @@ fn words(lab: &Lab, handle: &Handle) -> Html {
             if !selected.is_empty() {
                 <p class="st-selected">{ for choices }{ selected }
                     if !state.causality().is_empty() {
-                        { link("spacetime-go", texts::GO_THERE, handle.press(|lab, side| lab.views[side].spacetime.go_to_selected(&mut lab.workspace, side))) }
+                        { link("spacetime-go", texts::GO_THERE, handle.press(|lab, side| lab.inspect.views[side].spacetime.go_to_selected(&mut lab.workspace, side))) }
                     }
                 </p>
                 if !causes.is_empty() {
@@ -177,7 +178,9 @@ fn key_action(
         sign => sign,
     };
     if let Some(intent) = window_key(sign, shift) {
-        return act(move |lab, side| lab.views[side].spacetime.move_axis(&lab.workspace.runs[side], intent));
+        return act(move |lab, side| {
+            lab.inspect.views[side].spacetime.move_axis(&lab.workspace.runs[side], intent)
+        });
     }
     let step = match sign {
         "ArrowLeft" => Move::Earlier,
@@ -187,14 +190,20 @@ fn key_action(
         "Home" => Move::First,
         "End" => Move::Last,
         "Escape" if has_selection => return act(|lab, side| select(lab, side, None)),
-        "h" => return act(|lab, side| lab.views[side].spacetime.filter.shows_heartbeats ^= true),
+        "h" => return act(|lab, side| lab.inspect.views[side].spacetime.filter.shows_heartbeats ^= true),
         "Enter" if has_place => {
-            return act(|lab, side| lab.views[side].spacetime.go_to_selected(&mut lab.workspace, side));
+            return act(|lab, side| {
+                lab.inspect.views[side].spacetime.go_to_selected(&mut lab.workspace, side)
+            });
         }
         _ => return None,
     };
     act(move |lab, side| {
-        lab.views[side].spacetime.move_selection(&mut lab.workspace.runs[side], step, &mut lab.workspace.out);
+        lab.inspect.views[side].spacetime.move_selection(
+            &mut lab.workspace.runs[side],
+            step,
+            &mut lab.workspace.out,
+        );
     })
 }
 

@@ -6,9 +6,9 @@ use super::*;
 fn a_selected_event_shows_its_causal_relations_and_its_edits() {
     let mut lab = crate::shell::tests::lab_at(400);
     lab.update_diagram(Side::A);
-    let end = *lab.views[Side::A].spacetime.ends().last().expect("there are arrows");
+    let end = *lab.inspect.views[Side::A].spacetime.ends().last().expect("there are arrows");
     select(&mut lab, Side::A, Some(Selected::Event(end.event)));
-    let before = lab.views[Side::A].spacetime.causality()[0].before;
+    let before = lab.inspect.views[Side::A].spacetime.causality()[0].before;
     let (_, html) = crate::shell::tests::picture(lab, "spacetime");
     assert!(before > 0 && html.contains(&format!("{before} events happened before this event")), "{html}");
     assert!(html.contains(&format!("data-before=\"{before}\"")), "{html}");

@@ -36,7 +36,7 @@ fn setting<T: Copy + PartialEq + 'static>(
 ) -> Html {
     let onchange = handle.enter(move |lab, side, id| {
         if let Some((.., value)) = choices.into_iter().find(|(own, ..)| *own == id) {
-            set(&mut lab.views[side].spacetime.filter, value);
+            set(&mut lab.inspect.views[side].spacetime.filter, value);
         }
     });
     let chosen = choices.into_iter().find(|(.., value)| *value == now).map_or("", |(id, ..)| id);
@@ -46,12 +46,12 @@ fn setting<T: Copy + PartialEq + 'static>(
 /// `violation` is the title of the guarantee whose witness is drawn.
 pub(super) fn toolbar(lab: &Lab, handle: &Handle, violation: Option<&str>) -> Html {
     let side = handle.side(lab);
-    let (run, state) = (lab.run(side), &lab.views[side].spacetime);
+    let (run, state) = (lab.run(side), &lab.inspect.views[side].spacetime);
     let menu = state.follow_menu(run, violation);
     let entries: Vec<_> = menu.iter().map(|(followed, text)| (followed.id(), text.clone())).collect();
     let choose = handle.enter(move |lab, side, id| {
         let followed = menu.iter().map(|(followed, _)| *followed).find(|followed| followed.id() == id);
-        lab.views[side].spacetime.follow(&mut lab.workspace.runs[side], followed);
+        lab.inspect.views[side].spacetime.follow(&mut lab.workspace.runs[side], followed);
     });
     // The entries change as the run plays, and an open menu has to hold still.
     let pause = handle.on(|lab, _, _: PointerEvent| lab.pause());
@@ -66,7 +66,7 @@ pub(super) fn toolbar(lab: &Lab, handle: &Handle, violation: Option<&str>) -> Ht
             </label>
             <span class="st-count">{ narration::share(run, state) }</span>
             <span class="st-window">
-                { window_buttons(state.window().follow, &handle.on(|lab, side, intent| lab.views[side].spacetime.move_axis(&lab.workspace.runs[side], intent))) }
+                { window_buttons(state.window().follow, &handle.on(|lab, side, intent| lab.inspect.views[side].spacetime.move_axis(&lab.workspace.runs[side], intent))) }
             </span>
             { filters(lab, handle) }
             <span class="st-save" role="group" aria-label={texts::SAVE_FOR_A_SLIDE} title={texts::SAVE_FOR_A_SLIDE}>
@@ -78,20 +78,21 @@ pub(super) fn toolbar(lab: &Lab, handle: &Handle, violation: Option<&str>) -> Ht
 
 fn filters(lab: &Lab, handle: &Handle) -> Html {
     let side = handle.side(lab);
-    let (run, filter) = (lab.run(side), &lab.views[side].spacetime.filter);
+    let (run, filter) = (lab.run(side), &lab.inspect.views[side].spacetime.filter);
     let check = |control: String, text: &str, checked: bool, onchange: Callback<Event>| {
         html! { <label><input type="checkbox" data-control={control} {checked} {onchange} />{ text }</label> }
     };
     let about = run.session.about();
     let kinds = [REQUEST, RESPONSE].into_iter().chain(0..about.messages.len() as u8).map(|label| {
         let kind = describe::message_kind(label, about);
-        let toggle = handle.on(move |lab, side, _| lab.views[side].spacetime.filter.toggle_kind(kind));
+        let toggle =
+            handle.on(move |lab, side, _| lab.inspect.views[side].spacetime.filter.toggle_kind(kind));
         check(format!("kind-{label}"), kind, filter.shows_kind(kind), toggle)
     });
     let lanes = run.names.endpoints().into_iter().map(|lane| {
         let (name, toggle) = (
             run.names.endpoint(lane),
-            handle.on(move |lab, side, _| lab.views[side].spacetime.filter.toggle_lane(lane)),
+            handle.on(move |lab, side, _| lab.inspect.views[side].spacetime.filter.toggle_lane(lane)),
         );
         check(format!("lane-{name}"), name, filter.shows_lane(lane), toggle)
     });
@@ -102,12 +103,12 @@ fn filters(lab: &Lab, handle: &Handle) -> Html {
             <div class="st-list">
                 <div>
                     { check("spacetime-fold".to_owned(), texts::HIDE_HEARTBEATS, !filter.shows_heartbeats,
-                        handle.on(|lab, side, _| lab.views[side].spacetime.filter.shows_heartbeats ^= true)) }
+                        handle.on(|lab, side, _| lab.inspect.views[side].spacetime.filter.shows_heartbeats ^= true)) }
                     { check("spacetime-repeats".to_owned(), texts::HIDE_REPEATS, filter.hides_repeats,
-                        handle.on(|lab, side, _| lab.views[side].spacetime.filter.hides_repeats ^= true)) }
+                        handle.on(|lab, side, _| lab.inspect.views[side].spacetime.filter.hides_repeats ^= true)) }
                     { setting(["spacetime-timestamps", texts::TIMESTAMPS], TIMESTAMPS, (filter.timestamps, |filter, kind| filter.timestamps = kind), handle) }
                     { setting(["spacetime-bands", texts::BANDS], BANDS, (filter.bands, |filter, bands| filter.bands = bands), handle) }
-                    if hidden > 0 { { press("spacetime-show-all", texts::SHOW_ALL, handle.press(|lab, side| lab.views[side].spacetime.filter.show_all())) } }
+                    if hidden > 0 { { press("spacetime-show-all", texts::SHOW_ALL, handle.press(|lab, side| lab.inspect.views[side].spacetime.filter.show_all())) } }
                 </div>
                 <fieldset><legend>{ texts::LANES }</legend>{ for lanes }</fieldset>
                 <fieldset><legend>{ texts::MESSAGE_TYPES }</legend>{ for kinds }</fieldset>

@@ -43,17 +43,17 @@ fn a_task_whose_worker_failed_waits_until_the_user_retries() {
 #[test]
 fn other_tasks_are_retried_immediately() {
     let mut lab = fresh();
-    let all = |lab: &mut Lab| lab.evidence.measure(&mut lab.workspace.out, HEADINGS);
+    let all = |lab: &mut Lab| lab.check.evidence.measure(&mut lab.workspace.out, HEADINGS);
     let export = |lab: &mut Lab| files::export(&lab.workspace.runs[Side::A], "edn", &mut lab.workspace.out);
     for begin in [
-        &(|lab: &mut Lab| lab.history.show_example(&mut lab.workspace.out)) as &dyn Fn(&mut Lab),
+        &(|lab: &mut Lab| lab.check.history.show_example(&mut lab.workspace.out)) as &dyn Fn(&mut Lab),
         &all,
-        &|lab| lab.real_systems.compare(&mut lab.workspace.out),
+        &|lab| lab.check.real_systems.compare(&mut lab.workspace.out),
         &export,
         &|lab| {
-            lab.sweep.start(
+            lab.compare.sweep.start(
                 &lab.workspace.runs[Side::A],
-                lab.jobs.cores(),
+                lab.state.jobs.cores(),
                 lab.workspace.clock.clock_ms,
                 &mut lab.workspace.out,
             );

@@ -18,7 +18,7 @@ fn paste(lab: &mut Lab, names: &[&str]) -> Vec<Effect> {
         format!("{}\n", Token::new(name, &solution_link(FIRST, &source)))
     };
     let text: String = names.iter().map(token).collect();
-    lab.dispatch(To::A, &|lab, _| lab.assignments.paste(&mut lab.workspace, text.clone()))
+    lab.dispatch(To::A, &|lab, _| lab.teach.assignments.paste(&mut lab.workspace, text.clone()))
 }
 
 fn workers_given(effects: &[Effect]) -> Vec<u8> {
@@ -37,14 +37,14 @@ fn grading() -> Lab {
 #[test]
 fn the_students_link_leads_to_the_exercise_and_opens_its_grading() {
     let mut lab = grading();
-    lab.apply(|lab| lab.assignments.choose_exercise(&mut lab.workspace, "quorum-register"));
+    lab.apply(|lab| lab.teach.assignments.choose_exercise(&mut lab.workspace, "quorum-register"));
     assert_eq!(lab.exit(), Some(Exit::Assignment));
     for (base, root) in [
         ("https://x/lab/site/lab/index.html", "https://x/lab/site/"),
         ("file:///netsplit.html?lab/", "file:///netsplit.html?"),
     ] {
         lab.workspace.page.base = base.to_owned();
-        let link = lab.assignments.link_for_students(lab.page());
+        let link = lab.teach.assignments.link_for_students(lab.page());
         assert!(link.starts_with(&format!("{root}exercises/quorum-register/#assignment=2.")), "{link}");
         let mut grader = fresh();
         grader.apply(|grader| grader.grade_assignment(&link));
@@ -62,7 +62,7 @@ fn editing_an_older_assignment_gives_it_todays_tests_and_undo_restores_its_link(
         (lab.assignment().cloned(), netsplit_gradebook::assignment::Assignment::of_exercise(FIRST).start);
     lab.apply(Lab::edit_assignment);
     assert!(lab.assignment() == old.as_ref() && old.as_ref().is_some_and(|old| old.start != today));
-    lab.apply(|lab| lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.words.push('!')));
+    lab.apply(|lab| lab.teach.assignments.change_terms(&mut lab.workspace, &|terms| terms.words.push('!')));
     assert_eq!(lab.assignment().map(|edited| &edited.start), Some(&today));
     lab.apply(|lab| lab.workspace.undo());
     assert_eq!(lab.assignment(), old.as_ref());
@@ -82,7 +82,7 @@ fn each_core_gets_a_solution_and_none_is_tested_twice() {
     workers.take(paste(&mut lab, &["Cy", "Eze"]));
     workers.all(&mut lab);
     assert_eq!(workers.tasks.len(), 5);
-    let rows = lab.assignments.gradebook().expect("all are graded").rows;
+    let rows = lab.teach.assignments.gradebook().expect("all are graded").rows;
     assert_eq!(rows.len(), 8);
     assert!(rows.iter().all(|row| row.details.contains(&format!("<b>{}", &row.name[..1]))), "{rows:?}");
     let html = picture(lab, Panel::GRADING.0).1;
@@ -101,7 +101,7 @@ fn a_failed_engine_gives_no_grade_and_a_retry_finishes_the_class() {
     };
     workers.take(lab.dispatch(To::A, &fail));
     workers.all(&mut lab);
-    assert!(lab.assignments.gradebook().is_none());
+    assert!(lab.teach.assignments.gradebook().is_none());
     let (mut lab, html) = picture(lab, Panel::GRADING.0);
     assert!(
         html.contains("solution of Bo: the engine failed.")
@@ -113,14 +113,15 @@ fn a_failed_engine_gives_no_grade_and_a_retry_finishes_the_class() {
     assert_eq!(workers_given(&effects), [0, 1]);
     workers.take(effects);
     workers.all(&mut lab);
-    assert!(lab.assignments.gradebook().is_some() && lab.assignments.testing_problem().is_none());
+    assert!(lab.teach.assignments.gradebook().is_some() && lab.teach.assignments.testing_problem().is_none());
 }
 
 #[test]
 fn clearing_the_submissions_stops_their_workers() {
     let mut lab = grading();
     paste(&mut lab, &["Ana", "Bo"]);
-    let effects = lab.dispatch(To::A, &|lab, _| lab.assignments.clear_submissions(&mut lab.workspace.out));
+    let effects =
+        lab.dispatch(To::A, &|lab, _| lab.teach.assignments.clear_submissions(&mut lab.workspace.out));
     assert!([0, 1].iter().all(|worker| effects.contains(&Effect::Stop(JobQueue::Solutions(*worker)))));
     assert_eq!(workers_given(&effects), [0_u8; 0]);
 }

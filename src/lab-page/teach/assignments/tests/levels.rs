@@ -35,7 +35,7 @@ pub(super) fn act(lab: &mut Lab, action: impl FnOnce(&mut Lab)) {
 }
 
 pub(super) fn state(lab: &Lab) -> &Challenge {
-    lab.assignments.challenge(lab.page()).expect("a level is open")
+    lab.teach.assignments.challenge(lab.page()).expect("a level is open")
 }
 
 pub(super) fn card(lab: &mut Lab) -> String {
@@ -67,10 +67,10 @@ fn make(lab: &mut Lab, change: Change) {
             lab.choose_phrase(phrase, index.expect(start));
         }
         Change::Number(name, value) => {
-            lab.setup.enter(&mut lab.workspace, Side::A, name, &Entry::Number(value), true);
+            lab.design.setup.enter(&mut lab.workspace, Side::A, name, &Entry::Number(value), true);
         }
         Change::SwitchOn(name) => {
-            lab.setup.enter(&mut lab.workspace, Side::A, name, &Entry::Choice("on".to_owned()), true);
+            lab.design.setup.enter(&mut lab.workspace, Side::A, name, &Entry::Choice("on".to_owned()), true);
         }
     });
 }
@@ -99,10 +99,10 @@ fn following_the_last_hint_in_the_lab_wins() {
     ] {
         let mut lab = level(id);
         for change in changes {
-            assert!(lab.guided.played().is_empty(), "{id} is solved too early");
+            assert!(lab.teach.guided.played().is_empty(), "{id} is solved too early");
             make(&mut lab, change);
         }
-        assert_eq!(lab.guided.played(), [format!("level.{id}")], "{:?}", state(&lab).own);
+        assert_eq!(lab.teach.guided.played(), [format!("level.{id}")], "{:?}", state(&lab).own);
         let html = card(&mut lab);
         let Challenge { level, ours, .. } = state(&lab);
         assert!(ours.as_ref().is_some_and(|ours| ours.is_solved()), "{id}");
@@ -140,7 +140,7 @@ fn hints_come_one_at_a_time() {
         let html = card(&mut lab);
         assert_eq!(state(&lab).level.hints.iter().filter(|hint| html.contains(*hint)).count(), count);
         assert_eq!(values(&html, "data-control").contains(&"hint"), count < 3);
-        act(&mut lab, |lab| lab.assignments.show_hint(&mut lab.workspace.out));
+        act(&mut lab, |lab| lab.teach.assignments.show_hint(&mut lab.workspace.out));
     }
 }
 
@@ -148,20 +148,20 @@ fn hints_come_one_at_a_time() {
 fn a_shared_solution_opens_solved_but_is_not_the_recipients_progress() {
     let mut lab = level("login");
     make(&mut lab, Change::Nodes(5));
-    let effects = lab.dispatch(To::A, &|lab, _| lab.assignments.copy_solution(&mut lab.workspace));
+    let effects = lab.dispatch(To::A, &|lab, _| lab.teach.assignments.copy_solution(&mut lab.workspace));
     let [Effect::Copy(address)] = &effects[..] else { panic!("{effects:?}") };
     let mut friend = open(&address[address.find("#/challenge/login/").expect("a level")..]);
-    assert!(card(&mut friend).contains("<td>5</td><td>3</td>") && friend.guided.played().is_empty());
+    assert!(card(&mut friend).contains("<td>5</td><td>3</td>") && friend.teach.guided.played().is_empty());
     act(&mut friend, Lab::start_over);
     make(&mut friend, Change::Nodes(3));
-    assert_eq!(friend.guided.played(), ["level.login"]);
+    assert_eq!(friend.teach.guided.played(), ["level.login"]);
 }
 
 #[test]
 #[ignore = "slow"]
 fn a_level_as_homework_has_its_rules_in_the_link_and_no_hints() {
     let teacher = open("#/open/homework/github");
-    let address = teacher.assignments.route(None).print();
+    let address = teacher.teach.assignments.route(None).print();
     assert!(teacher.page().is_open(Panel::ASSIGNMENT) && address.starts_with("#/task/2."));
     let mut student = open(&address);
     assert_eq!(student.assignment(), level("github").assignment());
@@ -180,7 +180,7 @@ fn an_unknown_level_gets_an_error_that_lists_the_levels() {
 #[test]
 fn a_damaged_design_gets_an_error_and_the_levels_start() {
     let lab = level("shop/3.damaged");
-    assert!(lab.assignments.is_at_start(&lab.workspace) && lab.workspace.out.notices().len() == 1);
+    assert!(lab.teach.assignments.is_at_start(&lab.workspace) && lab.workspace.out.notices().len() == 1);
 }
 
 #[test]
@@ -188,14 +188,15 @@ fn an_instructor_records_an_outage_and_tests_a_goal_against_it() {
     let mut lab = open("#/open/homework/shop");
     make(&mut lab, Change::Move(1, "London"));
     lab.act_by_menu(Action::Crash(NodeId(0)));
-    act(&mut lab, |lab| lab.assignments.record_outage(&mut lab.workspace));
-    assert_eq!((lab.assignments.outage_steps().len(), steps(&lab)), (1, 0));
+    act(&mut lab, |lab| lab.teach.assignments.record_outage(&mut lab.workspace));
+    assert_eq!((lab.teach.assignments.outage_steps().len(), steps(&lab)), (1, 0));
     let is_solved = |lab: &Lab| {
-        open(&lab.assignments.route(None).print()).assignments.batch(Batch::Own).marks[0].is_solved()
+        open(&lab.teach.assignments.route(None).print()).teach.assignments.batch(Batch::Own).marks[0]
+            .is_solved()
     };
     assert!(is_solved(&lab));
     lab.apply(|lab| {
-        lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.goals[0].trial = Trial::Outage);
+        lab.teach.assignments.change_terms(&mut lab.workspace, &|terms| terms.goals[0].trial = Trial::Outage);
     });
     assert!(!is_solved(&lab));
 }

@@ -50,7 +50,7 @@ fn assert_shown(lab: &mut Lab, miss: &Miss, id: &str) {
 fn every_missed_goal_is_shown_on_the_design_and_at_the_end_of_its_replay() {
     for (id, mut lab) in failing_designs() {
         let (own, misses) =
-            (state(&lab).own.clone().expect(id), lab.assignments.misses(&lab.workspace).to_vec());
+            (state(&lab).own.clone().expect(id), lab.teach.assignments.misses(&lab.workspace).to_vec());
         assert_eq!(misses.len(), own.missed().count(), "{id}");
         assert!(
             lab.picture(Side::A).is_tiled || tags(&lab, FaultKind::Goal)[0].1.contains(&misses[0].harm),
@@ -63,19 +63,23 @@ fn every_missed_goal_is_shown_on_the_design_and_at_the_end_of_its_replay() {
             assert_shown(&mut lab, miss, id);
 
             act(&mut lab, |lab| lab.show_test(goal));
-            let test = lab.assignments.shown_test().expect(id);
+            let test = lab.teach.assignments.shown_test().expect(id);
             let victim = test.victim.clone().expect(id);
             assert!(!test.cause.is_empty() || victim.says.contains(" took "), "{id}");
             assert!(card(&mut lab).contains(&victim.says) && !lab.clock().playing, "{id}");
-            assert_eq!(lab.follow.is_open(), matches!(miss.meter, Some(Kind::Latency { .. })), "{id}");
-            if !lab.follow.is_open() {
+            assert_eq!(
+                lab.explain.follow.is_open(),
+                matches!(miss.meter, Some(Kind::Latency { .. })),
+                "{id}"
+            );
+            if !lab.explain.follow.is_open() {
                 assert_shown(&mut lab, miss, id);
                 act(&mut lab, Lab::follow_victim);
             }
-            let request = &lab.follow.trace().expect(id).operation;
+            let request = &lab.explain.follow.trace().expect(id).operation;
             assert!(victim.says.contains(&units::playhead(request.invoked)), "{id}: {victim:?}");
             act(&mut lab, Lab::return_to_design);
-            assert!(!lab.assignments.has_ignored_faults() && !lab.follow.is_open(), "{id}");
+            assert!(!lab.teach.assignments.has_ignored_faults() && !lab.explain.follow.is_open(), "{id}");
         }
     }
 }

@@ -39,8 +39,9 @@ pub(super) fn Adding(HandleProps { handle }: &HandleProps) -> Html {
             field.set_value("");
             match offered.iter().find(|offer| offer.is_at(&address)).and_then(Offer::slide) {
                 Some(slide) => {
-                    handle
-                        .act(move |lab, _| lab.present.add_slide(&mut lab.workspace.out, Ok(slide.clone())));
+                    handle.act(move |lab, _| {
+                        lab.teach.present.add_slide(&mut lab.workspace.out, Ok(slide.clone()))
+                    });
                 }
                 None if address.is_empty() => {}
                 None => handle.act(move |lab, _| lab.add_pasted(&address)),
@@ -52,13 +53,13 @@ pub(super) fn Adding(HandleProps { handle }: &HandleProps) -> Html {
         let all = options(on_it.map(|offer| (offer.address.clone(), offer.title.clone())), "");
         html! { <optgroup label={texts::SHELVES[shelf as usize]}>{ all }</optgroup> }
     };
-    let slides = handle.read().present.list().len();
+    let slides = handle.read().teach.present.list().len();
     let (is_empty, is_full) = (slides == 0, slides >= RUNS);
     html! {
         <>
             <p class="exports">
-                <button type="button" class={is_empty.then_some("primary")} data-control="present-add" disabled={is_full} onclick={handle.press(|lab, _| lab.present.add_open_run(&mut lab.workspace, &lab.guided))}>{ texts::ADD_THIS_RUN }</button>
-                if !is_full { { press("present-draft", texts::SET_UP_A_RUN, handle.press(|lab, _| lab.present.begin_draft(&mut lab.workspace, &mut lab.guided, None))) } }
+                <button type="button" class={is_empty.then_some("primary")} data-control="present-add" disabled={is_full} onclick={handle.press(|lab, _| lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided))}>{ texts::ADD_THIS_RUN }</button>
+                if !is_full { { press("present-draft", texts::SET_UP_A_RUN, handle.press(|lab, _| lab.teach.present.begin_draft(&mut lab.workspace, &mut lab.teach.guided, None))) } }
             </p>
             <form class="row" onsubmit={add(&chosen)}>
                 <select ref={chosen.clone()} data-control="present-offers" aria-label={texts::FROM_THE_SHELVES}>

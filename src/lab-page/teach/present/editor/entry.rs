@@ -18,19 +18,19 @@ pub(super) fn row(present: &Present, index: usize, entry: &Slide, handle: &Handl
     let is_expanded = has_details && present.expanded() == Some(index);
     html! {
         <li key={index} data-entry={place.to_string()}>
-            { words_field(handle, ("entry-title", texts::title_of_run(place), &entry.title), move |lab, _, text| lab.present.set_title(&mut lab.workspace.out, index, &text)) }
-            { words_field(handle, ("entry-question", texts::question_about_run(place), &entry.question), move |lab, _, text| lab.present.set_question(&mut lab.workspace.out, Some(index), &text)) }
+            { words_field(handle, ("entry-title", texts::title_of_run(place), &entry.title), move |lab, _, text| lab.teach.present.set_title(&mut lab.workspace.out, index, &text)) }
+            { words_field(handle, ("entry-question", texts::question_about_run(place), &entry.question), move |lab, _, text| lab.teach.present.set_question(&mut lab.workspace.out, Some(index), &text)) }
             <div class="present-tools">
                 if has_details {
-                    <button type="button" class="expander" data-control="entry-more" aria-expanded={is_expanded.to_string()} onclick={handle.press(move |lab, _| lab.present.toggle_expanded(index))}>
+                    <button type="button" class="expander" data-control="entry-more" aria-expanded={is_expanded.to_string()} onclick={handle.press(move |lab, _| lab.teach.present.toggle_expanded(index))}>
                         { if entry.kind() == Kind::Runs { texts::EDIT_SLIDE } else { texts::EDIT_ANSWERS } }{ icon(Icon::EXPAND) }
                     </button>
                 }
-                <button type="button" data-control="entry-share" aria-label={texts::share_slide(place)} onclick={handle.press(move |lab, _| lab.present.share_entry(&lab.workspace, index))}>{ texts::SHARE }</button>
-                { sign("↑".into(), texts::move_up(place), "entry-up", index == 0, handle.press(move |lab, _| lab.present.swap(&mut lab.workspace.out, index.saturating_sub(1)))) }
-                { sign("↓".into(), texts::move_down(place), "entry-down", place == present.list().len(), handle.press(move |lab, _| lab.present.swap(&mut lab.workspace.out, index))) }
+                <button type="button" data-control="entry-share" aria-label={texts::share_slide(place)} onclick={handle.press(move |lab, _| lab.teach.present.share_entry(&lab.workspace, index))}>{ texts::SHARE }</button>
+                { sign("↑".into(), texts::move_up(place), "entry-up", index == 0, handle.press(move |lab, _| lab.teach.present.swap(&mut lab.workspace.out, index.saturating_sub(1)))) }
+                { sign("↓".into(), texts::move_down(place), "entry-down", place == present.list().len(), handle.press(move |lab, _| lab.teach.present.swap(&mut lab.workspace.out, index))) }
                 <a href={address} data-control="entry-open" aria-label={texts::open_run(place)}>{ texts::OPEN }</a>
-                { button(Icon::DELETE, texts::remove_run(place), "entry-remove", false, handle.press(move |lab, _| lab.present.remove(&mut lab.workspace.out, index))) }
+                { button(Icon::DELETE, texts::remove_run(place), "entry-remove", false, handle.press(move |lab, _| lab.teach.present.remove(&mut lab.workspace.out, index))) }
             </div>
             if is_expanded { { details(index, entry, handle) } }
         </li>
@@ -40,12 +40,12 @@ pub(super) fn row(present: &Present, index: usize, entry: &Slide, handle: &Handl
 fn details(index: usize, entry: &Slide, handle: &Handle) -> Html {
     let answer = |(number, text): (usize, &String)| {
         let write = move |lab: &mut Lab, _, text: String| {
-            lab.present.change_entry(&mut lab.workspace.out, index, |slide| {
+            lab.teach.present.change_entry(&mut lab.workspace.out, index, |slide| {
                 slide.answers[number] = list::shortened(&text);
             });
         };
         let mark = handle.press(move |lab, _| {
-            lab.present.change_entry(&mut lab.workspace.out, index, |slide| {
+            lab.teach.present.change_entry(&mut lab.workspace.out, index, |slide| {
                 slide.right = Some(number).filter(|_| slide.right != Some(number));
             });
         });
@@ -56,7 +56,7 @@ fn details(index: usize, entry: &Slide, handle: &Handle) -> Html {
     };
     let choice = |name: &'static str, label: &'static str, options: Html, set: fn(&mut Slide, &str)| {
         let choose = handle.enter(move |lab, _, text| {
-            lab.present.change_entry(&mut lab.workspace.out, index, |slide| set(slide, &text));
+            lab.teach.present.change_entry(&mut lab.workspace.out, index, |slide| set(slide, &text));
         });
         html! { <label>{ label }<select data-control={name} onchange={choose}>{ options }</select></label> }
     };

@@ -19,7 +19,7 @@ use crate::state::widgets::dom::use_drawn;
 use crate::state::widgets::prelude::*;
 
 pub(super) fn view(lab: &Lab, handle: &Handle) -> Html {
-    match lab.present.draft() {
+    match lab.teach.present.draft() {
         Some(draft) => html! { <DraftBar handle={handle.clone()} draft={draft.clone()} /> },
         None => html! { <Preparation handle={handle.clone()} /> },
     }
@@ -51,8 +51,8 @@ fn DraftBar(DraftProps { handle, draft }: &DraftProps) -> Html {
     html! {
         <section class="draft-bar" ref={bar} tabindex="-1" aria-label={title.clone()}>
             <p><b>{ title }</b>{ " " }{ says }</p>
-            <button type="button" class="primary" data-control="draft-save" onclick={handle.press(|lab, _| lab.present.save_draft(&mut lab.workspace, &lab.guided))}>{ save }</button>
-            { press("draft-cancel", texts::CANCEL, handle.press(|lab, _| lab.present.cancel_draft())) }
+            <button type="button" class="primary" data-control="draft-save" onclick={handle.press(|lab, _| lab.teach.present.save_draft(&mut lab.workspace, &lab.teach.guided))}>{ save }</button>
+            { press("draft-cancel", texts::CANCEL, handle.press(|lab, _| lab.teach.present.cancel_draft())) }
         </section>
     }
 }
@@ -61,10 +61,10 @@ fn DraftBar(DraftProps { handle, draft }: &DraftProps) -> Html {
 fn Preparation(HandleProps { handle }: &HandleProps) -> Html {
     let panel = use_focused();
     let lab = handle.read();
-    let (list, is_linked) = (lab.present.list(), lab.present.is_from_link());
+    let (list, is_linked) = (lab.teach.present.list(), lab.teach.present.is_from_link());
     // A new slide needs its question next. Anywhere else, typing it would trigger the lab's shortcuts.
     let is_new = list.last().is_some_and(|slide| slide.question.is_empty())
-        && lab.present.expanded() == Some(list.len() - 1);
+        && lab.teach.present.expanded() == Some(list.len() - 1);
     use_drawn(&panel, list.len(), move |panel: &HtmlElement, place| {
         let field = format!("[data-entry='{place}'] [data-control='entry-question']");
         if let Some(field) = panel.query_selector(&field).ok().flatten().filter(|_| is_new) {
@@ -76,36 +76,36 @@ fn Preparation(HandleProps { handle }: &HandleProps) -> Html {
         <section class="share present-panel" ref={panel} role="dialog" tabindex="-1" aria-label={texts::PRESENT}>
             <div class="share-head">
                 <h2>{ texts::PRESENT }</h2>
-                { press("present-close", texts::DONE, handle.press(|lab, _| lab.present.toggle_preparing())) }
+                { press("present-close", texts::DONE, handle.press(|lab, _| lab.teach.present.toggle_preparing())) }
             </div>
             <p class="exports">
-                { press("present-run", texts::PRESENT_RUN, handle.press(|lab, _| lab.present.start(&mut lab.workspace))) }
-                <button type="button" class={(!list.is_empty()).then_some("primary")} data-control="present-list" disabled={list.is_empty()} onclick={handle.press(|lab, _| lab.with_slides(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided)))}>{ texts::PRESENT_LIST }</button>
-                if let Some(at) = lab.present.left_at() {
-                    { press("present-resume", texts::resume_at(at + 1), handle.press(|lab, _| lab.with_slides(|lab| lab.present.resume_list(&mut lab.workspace, &mut lab.guided)))) }
+                { press("present-run", texts::PRESENT_RUN, handle.press(|lab, _| lab.teach.present.start(&mut lab.workspace))) }
+                <button type="button" class={(!list.is_empty()).then_some("primary")} data-control="present-list" disabled={list.is_empty()} onclick={handle.press(|lab, _| lab.with_slides(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided)))}>{ texts::PRESENT_LIST }</button>
+                if let Some(at) = lab.teach.present.left_at() {
+                    { press("present-resume", texts::resume_at(at + 1), handle.press(|lab, _| lab.with_slides(|lab| lab.teach.present.resume_list(&mut lab.workspace, &mut lab.teach.guided)))) }
                 }
-                if !list.is_empty() { { press("present-share-list", texts::SHARE_LIST, handle.press(|lab, _| lab.present.share_list(&lab.workspace))) } }
+                if !list.is_empty() { { press("present-share-list", texts::SHARE_LIST, handle.press(|lab, _| lab.teach.present.share_list(&lab.workspace))) } }
             </p>
             <p class="small">{ texts::PRESENT_SAYS }</p>
             <h3>{ if is_linked { texts::LINKED_LIST } else { texts::THE_LIST } }</h3>
             if is_linked {
                 <p class="small">{ texts::LINKED_LIST_SAYS }</p>
                 <p class="exports">
-                    { press("present-keep", texts::ADD_TO_MY_LIST, handle.press(|lab, _| lab.present.keep_linked_list(&mut lab.workspace.out))) }
-                    { press("present-own", texts::SHOW_MY_LIST, handle.press(|lab, _| lab.present.open_own_list())) }
+                    { press("present-keep", texts::ADD_TO_MY_LIST, handle.press(|lab, _| lab.teach.present.keep_linked_list(&mut lab.workspace.out))) }
+                    { press("present-own", texts::SHOW_MY_LIST, handle.press(|lab, _| lab.teach.present.open_own_list())) }
                 </p>
             }
-            if !is_linked && !lab.present.is_saved() { <p class="problem">{ texts::LIST_NOT_SAVED }</p> }
+            if !is_linked && !lab.teach.present.is_saved() { <p class="problem">{ texts::LIST_NOT_SAVED }</p> }
             if list.is_empty() {
                 <p>{ texts::LIST_EMPTY }</p>
                 <ol class="first-steps">{ for texts::FIRST_STEPS.map(|step| html! { <li>{ step }</li> }) }</ol>
             }
-            <ol class="present-list">{ for list.iter().enumerate().map(|(index, slide)| entry::row(&lab.present, index, slide, handle)) }</ol>
+            <ol class="present-list">{ for list.iter().enumerate().map(|(index, slide)| entry::row(&lab.teach.present, index, slide, handle)) }</ol>
             if !list.is_empty() { <h3>{ texts::ADD_A_SLIDE }</h3> }
             <adding::Adding handle={handle.clone()} />
             <footer>
                 if !list.is_empty() {
-                    if !is_linked && lab.present.is_saved() { <p class="small">{ texts::LIST_SAYS }</p> }
+                    if !is_linked && lab.teach.present.is_saved() { <p class="small">{ texts::LIST_SAYS }</p> }
                     <p class="exports">
                         <CopyButton control="present-copy" label={texts::COPY_LIST} text={address.clone()} />
                         <a href={address} data-control="present-link">{ texts::LIST_LINK }</a>

@@ -19,7 +19,7 @@ pub(super) struct Props {
 #[component]
 pub(super) fn TimingEditor(Props { handle, index }: &Props) -> Html {
     // Not a property, because the captions are in it: see `words_field`.
-    let code = handle.read().present.list().get(*index).map(|slide| slide.code.clone());
+    let code = handle.read().teach.present.list().get(*index).map(|slide| slide.code.clone());
     let timing = use_memo(code, |code| Timing::of(code.as_ref()?));
     let (Some(timing), index) = (timing.as_ref(), *index) else { return Html::default() };
     let change = |change: Change| handle.press(move |lab, _| retime(lab, index, &change));
@@ -43,7 +43,7 @@ pub(super) fn TimingEditor(Props { handle, index }: &Props) -> Html {
             if timing.stops().is_empty() { <p class="small">{ texts::NO_STOPS }</p> }
             <p class="exports">
                 { press("stop-add", texts::ADD_STOP, change(Change::AddStop)) }
-                { press("entry-revise", texts::CHANGE_THE_RUN, handle.press(move |lab, _| lab.with_slide(index, move |lab| lab.present.begin_draft(&mut lab.workspace, &mut lab.guided, Some(index))))) }
+                { press("entry-revise", texts::CHANGE_THE_RUN, handle.press(move |lab, _| lab.with_slide(index, move |lab| lab.teach.present.begin_draft(&mut lab.workspace, &mut lab.teach.guided, Some(index))))) }
             </p>
         </>
     }
@@ -51,7 +51,9 @@ pub(super) fn TimingEditor(Props { handle, index }: &Props) -> Html {
 
 fn retime(lab: &mut Lab, index: usize, change: &Change) {
     let change = change.clone();
-    lab.with_slide(index, move |lab| lab.present.retime(&mut lab.workspace, &mut lab.guided, index, &change));
+    lab.with_slide(index, move |lab| {
+        lab.teach.present.retime(&mut lab.workspace, &mut lab.teach.guided, index, &change)
+    });
 }
 
 /// The slider and the number field of a stop, or of the start if `stop` is `None`.
@@ -71,7 +73,7 @@ fn moment(handle: &Handle, index: usize, timing: &Timing, stop: Option<usize>, a
     let oninput = handle
         .on(move |lab, _, at| {
             lab.with_slide(index, move |lab| {
-                lab.present.preview(&mut lab.workspace, &mut lab.guided, index, at);
+                lab.teach.present.preview(&mut lab.workspace, &mut lab.teach.guided, index, at);
             });
         })
         .reform(move |event: InputEvent| time(&event));

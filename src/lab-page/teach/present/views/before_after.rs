@@ -20,7 +20,7 @@ use crate::state::widgets::prelude::*;
 pub(super) fn BeforeAfter(HandleProps { handle }: &HandleProps) -> Html {
     let titles = handle.write().side_titles();
     let lab = &*handle.read();
-    let (present, sides) = (&lab.present, lab.workspace.runs.sides());
+    let (present, sides) = (&lab.teach.present, lab.workspace.runs.sides());
     let has_before = !present.waits() && present.showing().view != View::Keys;
     let before = use_memo((present.entries_shown(), present.asked_at(), sides.len(), has_before), |_| {
         let copy = |side: &Side| has_before.then(|| present.run_at_question(lab.run(*side))).flatten();
@@ -44,7 +44,7 @@ pub(super) fn BeforeAfter(HandleProps { handle }: &HandleProps) -> Html {
 pub(super) fn MapBefore(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
     let picture =
-        use_memo((lab.present.entries_shown(), lab.maps[Side::A].size()), |_| lab.map_at_question());
+        use_memo((lab.teach.present.entries_shown(), lab.maps[Side::A].size()), |_| lab.map_at_question());
     let Some(picture) = &*picture else { return Html::default() };
     let states: Vec<&str> = picture.nodes.iter().map(|node| node.endpoint.spoken.as_str()).collect();
     let view_box = format!("0 0 {:.0} {:.0}", picture.size.width, picture.size.height);
@@ -78,7 +78,7 @@ fn votes(run: &Run, before: Option<&Run>) -> Html {
 }
 
 fn logs(lab: &Lab, side: Side, before: Option<&Run>) -> Html {
-    let overview = |run: &Run| lab.present.logs(run, side, lab.workspace.runs.sides().len());
+    let overview = |run: &Run| lab.teach.present.logs(run, side, lab.workspace.runs.sides().len());
     let (run, now) = (lab.run(side), overview(lab.run(side)));
     if now.log.is_none() {
         return texts::HAS_NO_LOGS.into();
@@ -95,7 +95,7 @@ fn has_no_op(overview: &Overview) -> bool {
 
 /// The picture marks where each key came from, so it needs no “before” picture beside it.
 fn keys(lab: &Lab, run: &Run) -> Html {
-    let Some(Keys { says, ring, nodes }) = lab.present.keys(run, lab.is_comparing()) else {
+    let Some(Keys { says, ring, nodes }) = lab.teach.present.keys(run, lab.is_comparing()) else {
         return texts::HAS_NO_SHARDS.into();
     };
     let count = |(name, keys): &(String, NodeKeys)| html! { <span class={keys.colour.class()}><b>{ name }</b>{ " " }{ &keys.label }</span> };

@@ -16,15 +16,17 @@ pub(super) fn diagrams(handle: &Handle) -> Html {
     let lab = &mut *handle.write();
     let (sides, titles) = (lab.workspace.runs.sides(), lab.side_titles());
     let targets = [To::A, To::B].into_iter().zip(sides.iter().copied());
-    if lab.present.diagram_window().is_none() {
-        if let Some(timestamps) = lab.present.timestamps() {
-            sides.iter().for_each(|side| lab.views[*side].spacetime.filter.timestamps = Some(timestamps));
+    if lab.teach.present.diagram_window().is_none() {
+        if let Some(timestamps) = lab.teach.present.timestamps() {
+            sides
+                .iter()
+                .for_each(|side| lab.inspect.views[*side].spacetime.filter.timestamps = Some(timestamps));
         }
         return html! { <div class="wall-diagrams">{ for targets.map(|(to, _)| html! { <Diagram handle={handle.to(to)} /> }) }</div> };
     }
     html! {
         <div class="wall-slide-diagrams">{ for targets.map(|(to, side)| html! {
-            <section key={format!("{}{}", side.letter(), lab.present.entries_shown())}>
+            <section key={format!("{}{}", side.letter(), lab.teach.present.entries_shown())}>
                 { for titles.iter().map(|titles| html! { <h2>{ titles[side as usize].clone() }</h2> }) }
                 <Fixed handle={handle.to(to)} />
             </section>
@@ -38,7 +40,7 @@ fn Fixed(HandleProps { handle }: &HandleProps) -> Html {
     // A screen reader user couldn't follow a list that keeps changing.
     let events = handle.look(|lab, side| {
         let mut diagram = diagram.borrow_mut();
-        let shown = diagram.update(&lab.present, lab.run(side)).filter(|_| !lab.clock().playing);
+        let shown = diagram.update(&lab.teach.present, lab.run(side)).filter(|_| !lab.clock().playing);
         shown.map(|(recording, view)| narration::events(recording, &view)).unwrap_or_default()
     });
     let handle = handle.clone();
@@ -47,11 +49,11 @@ fn Fixed(HandleProps { handle }: &HandleProps) -> Html {
         let canvas = Canvas { width: room.width * scale, height: room.height * scale };
         handle.look(|lab, side| {
             let overlay = Overlay {
-                moment: Some((lab.present.asked_at(), texts::QUESTION.to_owned())),
+                moment: Some((lab.teach.present.asked_at(), texts::QUESTION.to_owned())),
                 ..Overlay::default()
             };
             let mut diagram = diagram.borrow_mut();
-            let shown = diagram.update(&lab.present, lab.run(side));
+            let shown = diagram.update(&lab.teach.present, lab.run(side));
             shown.map_or_else(Picture::default, |(recording, view)| draw(recording, &view, &overlay, canvas))
         })
     });

@@ -16,7 +16,7 @@ use crate::teach::share::squares;
 
 /// The question, beside the map. It must not give away the outcome before the run does.
 pub(crate) fn question_card(lab: &Lab, handle: &Handle) -> Html {
-    let present = &lab.present;
+    let present = &lab.teach.present;
     let bet = present.entry().filter(|slide| slide.has_bet() && !present.showing().is_live);
     // Above tickets there is room for one text, so the question moves to the bar while there is a caption.
     let (main, caption) = match present.shown_caption(&lab.workspace) {
@@ -50,14 +50,14 @@ fn TicketCode(CodeProps { address }: &CodeProps) -> Html {
 }
 
 fn tickets(lab: &Lab, slide: &Slide, handle: &Handle) -> Html {
-    let (tally, right) = (lab.present.showing().tally, slide.right.filter(|_| lab.is_slide_done()));
+    let (tally, right) = (lab.teach.present.showing().tally, slide.right.filter(|_| lab.is_slide_done()));
     let hands: u32 = tally.into_iter().map(u32::from).sum();
     let ticket = |(place, answer): (usize, &String)| {
         html! {
             <button type="button" class="ticket" data-ticket={(place + 1).to_string()} data-right={right.map(|right| (right == place).to_string())}
-                onclick={handle.to(To::A).press(move |lab, _| lab.present.count_hands(&mut lab.workspace, &mut lab.guided, Some(place)))}>
+                onclick={handle.to(To::A).press(move |lab, _| lab.teach.present.count_hands(&mut lab.workspace, &mut lab.teach.guided, Some(place)))}>
                 <b>{ place + 1 }</b><span>{ answer }{ if right == Some(place) { "\u{a0}✓" } else { "" } }</span>
-                if lab.present.is_for_student() {
+                if lab.teach.present.is_for_student() {
                     if tally[place] > 0 { <small>{ texts::YOUR_ANSWER }</small> }
                 } else if hands > 0 {
                     <svg role="img" aria-label={place_of(tally[place], hands)}><rect height="100%" width={format!("{}%", 100 * u32::from(tally[place]) / hands)} /></svg>
@@ -73,7 +73,7 @@ fn tickets(lab: &Lab, slide: &Slide, handle: &Handle) -> Html {
 pub(crate) fn PresentationView(HandleProps { handle }: &HandleProps) -> Html {
     let setting = {
         let lab = handle.read();
-        let present = &lab.present;
+        let present = &lab.teach.present;
         match (present.kind(), present.entry()) {
             (Kind::Runs, _) => {}
             (Kind::Three, Some(slide)) => {
@@ -86,7 +86,7 @@ pub(crate) fn PresentationView(HandleProps { handle }: &HandleProps) -> Html {
         let given = opening.map(|mark| ("wall-given", mark.caption.clone()));
         given.or_else(|| Some(("wall-headline", present.headline(&lab.workspace)?)))
     };
-    let change = Some(&handle.read().present)
+    let change = Some(&handle.read().teach.present)
         .filter(|present| !present.showing().is_live)
         .and_then(|present| present.showing().change.clone());
     html! {
@@ -101,7 +101,7 @@ pub(crate) fn PresentationView(HandleProps { handle }: &HandleProps) -> Html {
 }
 
 fn view(handle: &Handle) -> Html {
-    let view = handle.read().present.showing().view;
+    let view = handle.read().teach.present.showing().view;
     match view {
         View::Logs | View::Keys | View::Votes => {
             html! { <before_after::BeforeAfter handle={handle.clone()} /> }
@@ -109,11 +109,12 @@ fn view(handle: &Handle) -> Html {
         View::Diagram | View::Lamport | View::Vectors => diagram::diagrams(handle),
         View::Meters => {
             let mut view = handle.write().meters_view();
-            view.mark(handle.read().present.asked_at(), texts::QUESTION);
+            view.mark(handle.read().teach.present.asked_at(), texts::QUESTION);
             html! { <div class="wall-meters">{ list::draw(view, Open::All, handle) }</div> }
         }
         View::Cluster => {
-            let Lab { present, workspace, .. } = &*handle.read();
+            let Lab { teach, workspace, .. } = &*handle.read();
+            let present = &teach.present;
             let has_before = present.opening().is_some()
                 && !present.waits()
                 && !present.shows_outcome()

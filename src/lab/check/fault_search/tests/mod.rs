@@ -48,24 +48,24 @@ fn work(lab: &mut Lab, slices: usize) {
 }
 
 fn search(lab: &Lab) -> &Search {
-    lab.fault_search.search.as_ref().expect("there is a search")
+    lab.check.fault_search.search.as_ref().expect("there is a search")
 }
 
 /// Searches with three workers, each of which plays at most this many runs.
 fn find(lab: &mut Lab, guarantee: &str, faults: &str, runs: usize) -> Option<Counterexample> {
-    lab.fault_search.choose_guarantee(&mut lab.workspace.out, guarantee.to_owned());
-    lab.fault_search.choose_faults(&mut lab.workspace.out, faults.to_owned());
-    lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
+    lab.check.fault_search.choose_guarantee(&mut lab.workspace.out, guarantee.to_owned());
+    lab.check.fault_search.choose_faults(&mut lab.workspace.out, faults.to_owned());
+    lab.apply(|lab| lab.check.fault_search.start(&mut lab.workspace, Side::A, lab.state.jobs.cores()));
     finish(lab, runs)
 }
 
 fn finish(lab: &mut Lab, runs: usize) -> Option<Counterexample> {
     work(lab, runs);
-    if matches!(lab.fault_search.search()?.phase, Phase::Searching) {
-        lab.fault_search.stop(&mut lab.workspace.out);
+    if matches!(lab.check.fault_search.search()?.phase, Phase::Searching) {
+        lab.check.fault_search.stop(&mut lab.workspace.out);
     }
     work(lab, 2);
-    lab.fault_search.search()?.answer()?.found.clone()
+    lab.check.fault_search.search()?.answer()?.found.clone()
 }
 
 #[test]
@@ -74,8 +74,8 @@ fn the_user_tries_first_and_then_the_search_shows_its_result() {
     let mut scenario = lab.run(Side::A).session.scenario().clone();
     scenario.protocol.parameters.remove("demotion");
     assert!(lab.load(scenario));
-    lab.fault_search.choose_guarantee(&mut lab.workspace.out, "no-lost-writes".to_owned());
-    assert_eq!(lab.fault_search.describe_attempt(&mut lab.workspace.runs[Side::A]), texts::TRY_IT);
+    lab.check.fault_search.choose_guarantee(&mut lab.workspace.out, "no-lost-writes".to_owned());
+    assert_eq!(lab.check.fault_search.describe_attempt(&mut lab.workspace.runs[Side::A]), texts::TRY_IT);
     let (primary, standby) = (NodeId(0), NodeId(1));
     let force = lab
         .run(Side::A)
@@ -98,29 +98,32 @@ fn the_user_tries_first_and_then_the_search_shows_its_result() {
     }
     lab.run_mut(Side::A).session.seek(Time(7_000_000_000), u64::MAX);
     assert_eq!(
-        lab.fault_search.describe_attempt(&mut lab.workspace.runs[Side::A]),
+        lab.check.fault_search.describe_attempt(&mut lab.workspace.runs[Side::A]),
         "Your run violates this guarantee in 5 steps."
     );
-    lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
+    lab.apply(|lab| lab.check.fault_search.start(&mut lab.workspace, Side::A, lab.state.jobs.cores()));
     work(&mut lab, 1_000);
     let found = search(&lab).answer().and_then(|answer| answer.found.clone()).expect("it is found");
     assert!(found.steps.len() <= 2, "{found:?}");
     assert_eq!(search(&lab).score(), Some(texts::you_needed("5 steps")));
-    lab.apply(|lab| lab.fault_search.open_failure(&mut lab.workspace));
+    lab.apply(|lab| lab.check.fault_search.open_failure(&mut lab.workspace));
     assert!(
-        lab.fault_search.shows_failure(lab.run(Side::A)) && lab.workspace.out.notices().is_empty(),
+        lab.check.fault_search.shows_failure(lab.run(Side::A)) && lab.workspace.out.notices().is_empty(),
         "{:?}",
         lab.workspace.out.notices()
     );
-    assert_eq!(lab.fault_search.steps_by_hand(&mut lab.workspace.runs[Side::A]), (found.steps.len(), true));
+    assert_eq!(
+        lab.check.fault_search.steps_by_hand(&mut lab.workspace.runs[Side::A]),
+        (found.steps.len(), true)
+    );
 }
 
 #[test]
 fn without_commands_there_is_no_failover_and_nothing_is_lost() {
     let mut lab = lab("postgresql");
-    lab.fault_search.choose_faults(&mut lab.workspace.out, "faults".to_owned());
-    lab.fault_search.choose_guarantee(&mut lab.workspace.out, "no-lost-writes".to_owned());
-    lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
+    lab.check.fault_search.choose_faults(&mut lab.workspace.out, "faults".to_owned());
+    lab.check.fault_search.choose_guarantee(&mut lab.workspace.out, "no-lost-writes".to_owned());
+    lab.apply(|lab| lab.check.fault_search.start(&mut lab.workspace, Side::A, lab.state.jobs.cores()));
     work(&mut lab, 30);
     assert_eq!((search(&lab).tally.first_violation(), search(&lab).tally.counted()), (None, 90));
 }
@@ -128,9 +131,9 @@ fn without_commands_there_is_no_failover_and_nothing_is_lost() {
 #[test]
 fn a_stopped_search_reports_the_runs_so_far() {
     let mut lab = lab("leader-and-followers");
-    lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
+    lab.apply(|lab| lab.check.fault_search.start(&mut lab.workspace, Side::A, lab.state.jobs.cores()));
     work(&mut lab, 4);
-    lab.fault_search.stop(&mut lab.workspace.out);
+    lab.check.fault_search.stop(&mut lab.workspace.out);
     work(&mut lab, 2);
     assert_eq!(search(&lab).answer().map(|answer| &*answer.says), Some("No violation found in 12 runs."));
 }
@@ -138,13 +141,13 @@ fn a_stopped_search_reports_the_runs_so_far() {
 #[test]
 fn a_search_within_the_contract_needs_a_guaranteed_property() {
     let mut lab = lab("postgresql");
-    lab.fault_search.choose_faults(&mut lab.workspace.out, "contract".to_owned());
-    lab.fault_search.choose_guarantee(&mut lab.workspace.out, "linearizable".to_owned());
-    lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
+    lab.check.fault_search.choose_faults(&mut lab.workspace.out, "contract".to_owned());
+    lab.check.fault_search.choose_guarantee(&mut lab.workspace.out, "linearizable".to_owned());
+    lab.apply(|lab| lab.check.fault_search.start(&mut lab.workspace, Side::A, lab.state.jobs.cores()));
     work(&mut lab, 2);
     assert!(
-        lab.fault_search.search.is_none()
-            && lab.fault_search.problem.contains("don’t guarantee “linearizable”")
+        lab.check.fault_search.search.is_none()
+            && lab.check.fault_search.problem.contains("don’t guarantee “linearizable”")
     );
 }
 
@@ -152,10 +155,10 @@ fn a_search_within_the_contract_needs_a_guaranteed_property() {
 #[ignore = "slow"]
 fn the_first_screen_survives_common_faults_and_both_next_steps_find_a_failure() {
     let mut lab = lab(crate::state::examples::WELCOME);
-    let guarantee = lab.fault_search.guarantee(lab.shown_run()).to_owned();
+    let guarantee = lab.check.fault_search.guarantee(lab.shown_run()).to_owned();
     assert_eq!((guarantee.as_str(), find(&mut lab, &guarantee, "all", 4)), ("linearizable", None));
     assert!(search(&lab).answer().expect("it was stopped").details[0].starts_with("This isn’t a proof."));
-    let (harder, _) = lab.fault_search.harder_faults().expect("disks weren't wiped");
+    let (harder, _) = lab.check.fault_search.harder_faults().expect("disks weren't wiped");
     assert!(find(&mut lab, &guarantee, harder, 20).is_some());
 
     assert_eq!(find(&mut lab, &guarantee, "all", 1), None);
@@ -179,7 +182,7 @@ fn undo_the_panel_and_a_new_search_all_return_to_the_users_run() {
     // Replaying it twice is still one step to undo.
     lab.apply(Lab::replay_failure);
     lab.apply(Lab::replay_failure);
-    assert!(lab.fault_search.shows_failure(lab.run(Side::A)));
+    assert!(lab.check.fault_search.shows_failure(lab.run(Side::A)));
     lab.undo();
     settle(&mut lab);
     assert_eq!(state(&lab).0, own.0);
@@ -187,9 +190,9 @@ fn undo_the_panel_and_a_new_search_all_return_to_the_users_run() {
     lab.scrub(Time(3_000_000_000));
     settle(&mut lab);
     lab.apply(Lab::replay_failure);
-    lab.apply(|lab| lab.fault_search.return_to_own_run(&mut lab.workspace));
+    lab.apply(|lab| lab.check.fault_search.return_to_own_run(&mut lab.workspace));
     settle(&mut lab);
-    assert_eq!((state(&lab), lab.stepper.subject()), (own.clone(), None));
+    assert_eq!((state(&lab), lab.explain.stepper.subject()), (own.clone(), None));
 
     lab.apply(Lab::replay_failure);
     find(&mut lab, "converges", "partitions", 1);

@@ -73,7 +73,7 @@ fn replayed(lab: &mut Lab, found: &Counterexample) -> (Explanation, BTreeSet<&'s
         let is_drawn =
             |step: &Step| step.at <= now && expected(step, &map).is_some_and(|(.., is_drawn)| is_drawn);
         drawn.extend((0..script.len()).filter(|index| is_drawn(&script[*index])));
-        shown.extend(lab.stepper.current().map(|(sequence, index)| sequence.stops[index].step.at));
+        shown.extend(lab.explain.stepper.current().map(|(sequence, index)| sequence.stops[index].step.at));
         lab.tick(FRAME_MS.into(), &mut || true);
         real_ms += FRAME_MS;
         assert!(real_ms < 60_000, "the replay doesn't end: {about}");
@@ -81,12 +81,12 @@ fn replayed(lab: &mut Lab, found: &Counterexample) -> (Explanation, BTreeSet<&'s
     lab.tick(FRAME_MS.into(), &mut || true);
     assert!(real_ms >= 2_000 && !lab.clock().playing, "{real_ms} ms: {about}");
     assert!(
-        matches!(lab.stepper.subject(), Some(Subject::Violation(name)) if name == found.promise),
+        matches!(lab.explain.stepper.subject(), Some(Subject::Violation(name)) if name == found.promise),
         "{about}"
     );
 
     let why = explanation(lab).unwrap_or_else(|| panic!("no explanation: {about}"));
-    lab.apply(|lab| lab.stepper.close(&mut lab.workspace));
+    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
     crate::shell::tests::settle(lab);
     assert_eq!(Some(lab.run(Side::A).session.hash()), shared.hash, "{about}");
     if std::env::var("DUMP").is_ok() {
@@ -221,6 +221,7 @@ fn a_skewed_clock_is_the_first_bar_and_the_later_write_is_discarded() {
     let mut points = lab.run_mut(Side::A).session.metrics().points().iter();
     let read = points.rfind(|read| read.versions_behind > Some(0)).expect("a stale read").op;
     let of_meter = lab
+        .explain
         .why
         .explain(&mut lab.workspace.runs[Side::A], Side::A, Subject::StaleRead(read))
         .expect("an explanation");
@@ -249,7 +250,7 @@ fn a_locked_run_or_a_comparison_is_not_edited() {
         replayed(&mut lab, &found);
         assert!(
             !lab.run(Side::A).session.changes().can_undo()
-                && !lab.fault_search.can_return_to_own_run(&lab.workspace)
+                && !lab.check.fault_search.can_return_to_own_run(&lab.workspace)
         );
     }
 }

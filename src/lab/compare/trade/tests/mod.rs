@@ -38,7 +38,7 @@ pub(crate) fn try_remedies(lab: &mut Lab) -> Vec<Vec<String>> {
 /// Other helpers drop the page's effects, so this first asks for any unfinished trials again.
 pub(crate) fn run_trials(lab: &mut Lab) -> Vec<Vec<String>> {
     let mut tasks = Vec::new();
-    lab.trade.trials.forget_running();
+    lab.compare.trade.trials.forget_running();
     loop {
         let (effects, before) = (lab.tick(0.0, &mut || true), tasks.len());
         for effect in effects {
@@ -49,7 +49,7 @@ pub(crate) fn run_trials(lab: &mut Lab) -> Vec<Vec<String>> {
                 lab.apply(|lab| lab.on_report(queue, report_of(report).expect("it is a report")));
             });
         }
-        if tasks.len() == before && !lab.trade.is_preparing() && !lab.clock().rebuilding {
+        if tasks.len() == before && !lab.compare.trade.is_preparing() && !lab.clock().rebuilding {
             return tasks;
         }
     }
@@ -87,12 +87,12 @@ pub(crate) fn until_idle(lab: &mut Lab, action: impl Fn(&mut Lab)) {
 /// The button's label, or nothing.
 pub(crate) fn offered(lab: &mut Lab) -> String {
     try_remedies(lab);
-    lab.trade.offer().map(|offer| offer.label.clone()).unwrap_or_default()
+    lab.compare.trade.offer().map(|offer| offer.label.clone()).unwrap_or_default()
 }
 
 /// Presses the button. The tests ask for reduced motion, so the run is at the end of the replay afterwards.
 pub(crate) fn press(lab: &mut Lab) {
-    assert!(lab.trade.offer().is_some(), "nothing is offered");
+    assert!(lab.compare.trade.offer().is_some(), "nothing is offered");
     lab.apply(Lab::accept_trade);
     settle(lab);
 }
@@ -111,12 +111,12 @@ fn cut_off_tokyo() -> Lab {
 }
 
 fn details(lab: &Lab) -> &str {
-    lab.trade.offer().map_or("", |offer| &offer.details)
+    lab.compare.trade.offer().map_or("", |offer| &offer.details)
 }
 
 /// The previous design's value and the current one's.
 pub(crate) fn row(lab: &Lab, id: &str) -> [f64; 2] {
-    let table = lab.trade.table(lab.run(Side::A)).expect("the table is open");
+    let table = lab.compare.trade.table(lab.run(Side::A)).expect("the table is open");
     let row = table.rows.into_iter().find(|row| row.id == id).expect("it has this row");
     row.cells.map(|cell| cell.value.unwrap_or(f64::NAN))
 }
@@ -175,7 +175,7 @@ fn clicks_to_the_trade(link: [u16; 2], at_ms: u64) -> usize {
         labels.push(format!("{label:?}: {}", details(&lab)));
         assert!(label.is_some(), "{link:?} at {at_ms} ms: {labels:?}");
         press(&mut lab);
-        if lab.trade.has_table() && row(&lab, "failed")[0] > 0.0 && row(&lab, "stale")[1] > 0.0 {
+        if lab.compare.trade.has_table() && row(&lab, "failed")[0] > 0.0 && row(&lab, "stale")[1] > 0.0 {
             return clicks;
         }
         try_remedies(&mut lab);
@@ -296,7 +296,7 @@ fn a_worker_that_does_not_load_causes_no_notice() {
     let tasks: Vec<_> = tasks.collect();
     assert_eq!(tasks.len(), 1);
     lab.apply(|lab| lab.on_worker_lost(JobQueue::Trials(0), tasks));
-    assert!(lab.workspace.out.notices().is_empty() && lab.trade.offer().is_none());
+    assert!(lab.workspace.out.notices().is_empty() && lab.compare.trade.offer().is_none());
 }
 
 #[test]
@@ -304,7 +304,7 @@ fn a_design_without_a_measured_price_names_the_guarantee_that_it_gives_up() {
     let mut lab = cut_off_tokyo();
     try_remedies(&mut lab);
     press(&mut lab);
-    let before = &lab.trade.shown.as_ref().expect("the table is open").outcomes[0];
+    let before = &lab.compare.trade.shown.as_ref().expect("the table is open").outcomes[0];
     let mut weaker = before.clone();
     weaker.keeps_reads_fresh = false;
     assert_eq!(offer::gain_and_price(None, Pair { before, after: before }), "");
@@ -322,7 +322,7 @@ fn the_table_counts_writes_that_were_overwritten_without_a_fault_but_they_start_
     play_on(&mut lab, 6_000);
     assert_eq!(offered(&mut lab), "Keep reads fresh");
     press(&mut lab);
-    let table = lab.trade.table(lab.run(Side::A)).expect("it is open");
+    let table = lab.compare.trade.table(lab.run(Side::A)).expect("it is open");
     let lost = &table.rows.iter().find(|row| row.id == "lost").expect("it is shown").cells[0];
     assert!(lost.value > Some(5.0) && lost.note.starts_with("overwritten"), "{lost:?}");
     assert_ne!(offered(&mut lab), "Keep every write");

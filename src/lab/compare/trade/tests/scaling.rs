@@ -10,7 +10,7 @@ fn overloaded() -> Lab {
     let mut lab = first_screen(1_000);
     lab.apply(|lab| capacity::set(&mut lab.workspace, Side::A));
     settle(&mut lab);
-    lab.apply(|lab| lab.load_controls.release(&mut lab.workspace, Side::A, "14"));
+    lab.apply(|lab| lab.design.load_controls.release(&mut lab.workspace, Side::A, "14"));
     play_on(&mut lab, 2_000);
     lab
 }
@@ -93,7 +93,7 @@ fn a_run_that_is_too_long_to_try_gets_a_notice() {
     while lab.run(Side::A).session.cluster().totals().events < 1_000_000 {
         play_on(&mut lab, 10_000);
     }
-    lab.apply(|lab| lab.load_controls.release(&mut lab.workspace, Side::A, "15"));
+    lab.apply(|lab| lab.design.load_controls.release(&mut lab.workspace, Side::A, "15"));
     play_on(&mut lab, 2_000);
     assert_eq!(offered(&mut lab), "");
     let notices = lab.workspace.out.notices();

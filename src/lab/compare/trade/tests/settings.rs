@@ -67,7 +67,12 @@ fn automatic_failover_is_offered_only_if_it_then_serves_everyone() {
         play_on(&mut lab, 3_000);
         let mut lab = crashed(lab, &[0]);
         assert_eq!(offered(&mut lab), "Keep serving");
-        assert_eq!(lab.trade.offer().unwrap().control == "story-offer", is_offered, "{}", details(&lab));
+        assert_eq!(
+            lab.compare.trade.offer().unwrap().control == "story-offer",
+            is_offered,
+            "{}",
+            details(&lab)
+        );
         press(&mut lab);
         assert!(recovers(&mut lab));
     }

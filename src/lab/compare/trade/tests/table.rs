@@ -23,17 +23,22 @@ fn it_counts_up_during_the_replay_and_stops_at_the_end_of_the_period() {
     lab.workspace.page.reduced_motion = false;
     lab.apply(Lab::accept_trade);
     settle(&mut lab);
-    assert!(lab.run(Side::A).session.now() < Time::ZERO + Span::from_s(5) && lab.trade.accepted().is_some());
+    assert!(
+        lab.run(Side::A).session.now() < Time::ZERO + Span::from_s(5)
+            && lab.compare.trade.accepted().is_some()
+    );
     let mut failed = Vec::new();
     while lab.clock().playing {
         lab.tick(100.0, &mut || true);
         failed.push(row(&lab, "failed")[0]);
     }
     assert!(failed[0] == 0.0 && failed.is_sorted() && failed[failed.len() / 2] > 0.0, "{failed:?}");
-    let table = lab.trade.table(lab.run(Side::A));
-    assert_eq!(table, traded().trade.table(lab.run(Side::A)));
+    let table = lab.compare.trade.table(lab.run(Side::A));
+    assert_eq!(table, traded().compare.trade.table(lab.run(Side::A)));
     play_on(&mut lab, 5_000);
-    assert!(lab.trade.table(lab.run(Side::A)) == table && table.is_some_and(|table| !table.is_counting));
+    assert!(
+        lab.compare.trade.table(lab.run(Side::A)) == table && table.is_some_and(|table| !table.is_counting)
+    );
 }
 
 #[test]
@@ -43,7 +48,7 @@ fn undo_restores_the_previous_run_and_a_double_click_is_one_step() {
     lab.undo();
     assert_eq!(offered(&mut lab), "Keep serving");
     assert_eq!(lab.run(Side::A).session.scenario(), cut_off_tokyo().run(Side::A).session.scenario());
-    assert!(!lab.trade.has_table());
+    assert!(!lab.compare.trade.has_table());
 }
 
 #[test]
@@ -53,7 +58,7 @@ fn a_repair_extends_both_designs_and_another_gesture_closes_the_table() {
     play_on(&mut lab, 4_000);
     heal(&mut lab, 7_000);
     try_remedies(&mut lab);
-    let table = lab.trade.table(lab.run(Side::A)).expect("it is still open");
+    let table = lab.compare.trade.table(lab.run(Side::A)).expect("it is still open");
     assert_eq!(
         (table.caption.as_str(), table.rows[3].cells[1].note.as_str()),
         ("From 5.0\u{a0}s to 20.0\u{a0}s", "overwritten")
@@ -66,7 +71,7 @@ fn a_repair_extends_both_designs_and_another_gesture_closes_the_table() {
     assert!((1.5 * failed..2.5 * failed).contains(&row(&lab, "failed")[0]), "{table:?}");
     lab.act(Action::Crash(NodeId(1)));
     lab.tick(0.0, &mut || true);
-    assert!(!lab.trade.has_table() && !lab.workspace.address().unwrap().contains("before="));
+    assert!(!lab.compare.trade.has_table() && !lab.workspace.address().unwrap().contains("before="));
 }
 
 #[test]
@@ -74,19 +79,19 @@ fn a_link_runs_the_previous_design_again() {
     let lab = traded();
     let address = lab.workspace.address().expect("it fits");
     let opened = by_link(&address);
-    assert!(lab.trade.has_table() && opened.workspace.address() == Some(address.clone()));
-    assert_eq!(opened.trade.table(opened.run(Side::A)), lab.trade.table(lab.run(Side::A)));
+    assert!(lab.compare.trade.has_table() && opened.workspace.address() == Some(address.clone()));
+    assert_eq!(opened.compare.trade.table(opened.run(Side::A)), lab.compare.trade.table(lab.run(Side::A)));
     let embed = by_link(&address.replace("#/lab/", "#/embed/"));
-    assert_eq!(embed.trade.table(embed.run(Side::A)), lab.trade.table(lab.run(Side::A)));
+    assert_eq!(embed.compare.trade.table(embed.run(Side::A)), lab.compare.trade.table(lab.run(Side::A)));
     let whole = crate::teach::share::embed::whole_page(&embed.workspace).expect("it links to the lab");
-    assert!(!embed.trade.has_button() && by_link(&whole).trade.has_table(), "{whole}");
+    assert!(!embed.compare.trade.has_button() && by_link(&whole).compare.trade.has_table(), "{whole}");
     for (part, damaged) in
         [("before=3.", "before=3.x"), ("period=", "period=x"), ("period=", "period=9"), (",", ",9999999")]
     {
         let opened = by_link(&address.replace(part, damaged));
         let notices = opened.workspace.out.notices();
         assert!(
-            !opened.trade.has_table() && notices[0].text.contains("previous design is damaged"),
+            !opened.compare.trade.has_table() && notices[0].text.contains("previous design is damaged"),
             "{damaged}"
         );
     }

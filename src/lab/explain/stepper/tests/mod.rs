@@ -23,13 +23,18 @@ const CRASH: &str = "{ at = '5s', action = 'crash', node = 'n2' }";
 /// The explanation in the open stepper.
 pub(crate) fn explanation(lab: &mut Lab) -> Option<Explanation> {
     settle(lab);
-    Some(lab.stepper.current()?.0.answer.as_ref()?.explanation.clone())
+    Some(lab.explain.stepper.current()?.0.answer.as_ref()?.explanation.clone())
 }
 
 pub(crate) fn go_to_answer(lab: &mut Lab) {
-    let index =
-        lab.stepper.current().and_then(|(sequence, _)| sequence.answer.as_ref()).expect("it has one").stop;
-    does(lab, |lab| lab.stepper.go_to(&mut lab.workspace, index));
+    let index = lab
+        .explain
+        .stepper
+        .current()
+        .and_then(|(sequence, _)| sequence.answer.as_ref())
+        .expect("it has one")
+        .stop;
+    does(lab, |lab| lab.explain.stepper.go_to(&mut lab.workspace, index));
 }
 
 /// The lab's first screen with this replication mode.
@@ -78,16 +83,16 @@ fn does(lab: &mut Lab, action: impl FnOnce(&mut Lab)) {
 
 fn press_why(lab: &mut Lab) {
     let why = lab.status(Side::A).unwrap().why;
-    does(lab, |lab| lab.stepper.open_at(&mut lab.workspace, Side::A, why, Start::First));
+    does(lab, |lab| lab.explain.stepper.open_at(&mut lab.workspace, Side::A, why, Start::First));
 }
 
 fn listed(lab: &Lab) -> Vec<String> {
-    let stops = &lab.stepper.current().expect("it is open").0.stops;
+    let stops = &lab.explain.stepper.current().expect("it is open").0.stops;
     stops.iter().map(|stop| format!("{} {}", plain(&stop.step.text), stop.time)).collect()
 }
 
 fn headline(lab: &mut Lab) -> String {
-    let (sequence, index) = lab.stepper.current().expect("it is open");
+    let (sequence, index) = lab.explain.stepper.current().expect("it is open");
     plain(&format!("{} {}", sequence.stops[index].lead.clone(), lab.step_reason()))
 }
 
@@ -96,6 +101,6 @@ fn headline(lab: &mut Lab) -> String {
 fn go_to(lab: &mut Lab, words: &str) -> String {
     let index = listed(lab).iter().position(|text| text.contains(words));
     let index = index.unwrap_or_else(|| panic!("{:#?}", listed(lab)));
-    does(lab, |lab| lab.stepper.go_to(&mut lab.workspace, index));
+    does(lab, |lab| lab.explain.stepper.go_to(&mut lab.workspace, index));
     headline(lab)
 }

@@ -38,8 +38,10 @@ fn recount(run: &Run, winner: NodeId, takeover: EventId) -> Vec<NodeId> {
 /// Returns the number of won elections that it has checked. It leaves the stepper at its last step.
 pub(crate) fn check_steps(lab: &mut Lab) -> usize {
     settle(lab);
-    let Some((sequence, _)) = lab.stepper.current().filter(|_| can_go_back(&lab.workspace)) else { return 0 };
-    let (stops, end) = (sequence.stops.clone(), lab.stepper.open.as_ref().unwrap().end);
+    let Some((sequence, _)) = lab.explain.stepper.current().filter(|_| can_go_back(&lab.workspace)) else {
+        return 0;
+    };
+    let (stops, end) = (sequence.stops.clone(), lab.explain.stepper.open.as_ref().unwrap().end);
     assert!(stops.is_sorted_by_key(|stop| stop.step.at), "{stops:#?}");
     assert!(
         sequence
@@ -51,7 +53,7 @@ pub(crate) fn check_steps(lab: &mut Lab) -> usize {
     let bars: Vec<_> = (0..stops.len()).filter_map(|index| sequence.pause_at(index).cloned()).collect();
     let mut elections = 0;
     for (index, stop) in stops.iter().enumerate().filter(|(_, stop)| !stop.is_folded) {
-        lab.apply(|lab| lab.stepper.go_to(&mut lab.workspace, index));
+        lab.apply(|lab| lab.explain.stepper.go_to(&mut lab.workspace, index));
         settle(lab);
         let (step, has_reason, run) = (&stop.step, !lab.step_reason().is_empty(), lab.run(Side::A));
         assert!(run.session.now() == step.at && step.number == index + 1 && has_reason, "{stop:#?}");
@@ -63,7 +65,7 @@ pub(crate) fn check_steps(lab: &mut Lab) -> usize {
         else {
             continue;
         };
-        if picture.is_tiled || lab.follow.is_open() {
+        if picture.is_tiled || lab.explain.follow.is_open() {
             continue;
         }
         let mut voters = recount(run, winner, step.event.unwrap());
@@ -83,7 +85,7 @@ pub(crate) fn check_steps(lab: &mut Lab) -> usize {
         assert_eq!(marked.map(|mark| mark.node).collect::<Vec<_>>(), voters, "{stop:#?}");
         elections += 1;
     }
-    let current = lab.stepper.current().unwrap().1;
+    let current = lab.explain.stepper.current().unwrap().1;
     // Without a frame, the stepper doesn't notice that the playhead has moved.
     lab.run_mut(Side::A).seek(end, u64::MAX);
     lab.apply(|lab| lab.workspace.refresh(Side::A));
@@ -101,7 +103,7 @@ pub(crate) fn check_steps(lab: &mut Lab) -> usize {
             assert_eq!(at, part.until.map_or(end, |number| stops[number - 1].step.at), "{bar:#?}");
         }
     }
-    lab.apply(|lab| lab.stepper.go_to(&mut lab.workspace, current));
+    lab.apply(|lab| lab.explain.stepper.go_to(&mut lab.workspace, current));
     settle(lab);
     elections
 }

@@ -17,7 +17,7 @@ fn a_timeout_and_its_number_are_on_its_own_node_of_a_shared_card() {
     play_on(&mut lab, 4_000);
     press_why(&mut lab);
     go_to(&mut lab, "timed out");
-    let (picture, (sequence, index)) = (lab.picture(Side::A), lab.stepper.current().unwrap());
+    let (picture, (sequence, index)) = (lab.picture(Side::A), lab.explain.stepper.current().unwrap());
     let own = sequence.stops[index].step.place.unwrap().node().unwrap();
     let timed_out =
         picture.nodes.iter().filter(|mark| [&mark.label, &mark.badge].contains(&&"timed out".to_owned()));

@@ -41,7 +41,7 @@ fn anomalies(lab: &mut Lab) -> Vec<Subject> {
 }
 
 fn explain(lab: &mut Lab, subject: Subject) {
-    does(lab, |lab| lab.stepper.open(&mut lab.workspace, Side::A, subject));
+    does(lab, |lab| lab.explain.stepper.open(&mut lab.workspace, Side::A, subject));
 }
 
 /// Each node's values, and the words below them.
@@ -136,9 +136,9 @@ fn in_every_mode_a_step_shows_the_replicas_values_and_only_its_own_requests() {
             };
             let key = lab.run(Side::A).operation(op).unwrap().call.key();
             explain(&mut lab, subject);
-            for (index, stop) in lab.stepper.current().unwrap().0.stops.clone().iter().enumerate() {
+            for (index, stop) in lab.explain.stepper.current().unwrap().0.stops.clone().iter().enumerate() {
                 let Some(focus) = &stop.focus else { continue };
-                does(&mut lab, |lab| lab.stepper.go_to(&mut lab.workspace, index));
+                does(&mut lab, |lab| lab.explain.stepper.go_to(&mut lab.workspace, index));
                 let (picture, case) = (lab.picture(Side::A), format!("{mode}, {subject:?}: {}", stop.lead));
                 assert!(
                     picture.hides_messages && picture.clients.iter().all(|one| one.latency.is_empty()),
@@ -148,7 +148,7 @@ fn in_every_mode_a_step_shows_the_replicas_values_and_only_its_own_requests() {
                 check_arrows(&lab, focus, &picture, &case);
                 checked[kind] += usize::from(focus.key == key && focus.requests.contains(&op));
             }
-            does(&mut lab, |lab| lab.stepper.close(&mut lab.workspace));
+            does(&mut lab, |lab| lab.explain.stepper.close(&mut lab.workspace));
             let after = (
                 lab.run(Side::A).session.hash(),
                 lab.workspace.chosen_key(),
@@ -166,7 +166,7 @@ fn a_stale_read_shows_the_write_then_who_lacks_it_and_then_the_read() {
     let subject @ Subject::StaleRead(op) = anomalies(&mut lab)[0] else { panic!("no read is stale") };
     let read = *lab.run(Side::A).operation(op).unwrap();
     explain(&mut lab, subject);
-    let write = lab.stepper.current().unwrap().0.stops[0].focus.as_ref().unwrap().drawn[0];
+    let write = lab.explain.stepper.current().unwrap().0.stops[0].focus.as_ref().unwrap().drawn[0];
     let (value, writer) =
         (written(lab.run(Side::A), write), lab.run(Side::A).operation(write).unwrap().client);
 

@@ -25,7 +25,7 @@ fn with_mode(id: &str) -> Lab {
 /// The steps and the caption.
 fn told(lab: &mut Lab) -> Vec<String> {
     let caption = lab.status(Side::A).unwrap().text;
-    let texts = lab.story.steps().iter().map(|step| &step.text).chain([&caption]);
+    let texts = lab.explain.story.steps().iter().map(|step| &step.text).chain([&caption]);
     texts.map(|text| plain(text)).collect()
 }
 
@@ -104,7 +104,7 @@ fn a_minority_cant_win_and_skip_ends_the_slow_motion_for_good() {
         &mut lab,
         &["crashed", "crashed", "Tokyo timed out", "1 of 3 is no majority", "no working leader"],
     );
-    lab.apply(|lab| lab.story.skip());
+    lab.apply(|lab| lab.explain.story.skip());
     lab.act(Action::Restart(NodeId(0)));
     play_on(&mut lab, 5_000);
     lab.act(Action::Crash(lab.run(Side::A).leader().unwrap()));

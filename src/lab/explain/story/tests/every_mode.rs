@@ -96,7 +96,7 @@ fn assert_event(run: &Run, step: &Step, id: EventId) {
 
 /// Returns the numbers of tallies and of ended pauses that it has checked.
 fn check(lab: &Lab) -> [usize; 2] {
-    let (run, story, tallies) = (lab.run(Side::A), &lab.story, lab.picture(Side::A).tallies);
+    let (run, story, tallies) = (lab.run(Side::A), &lab.explain.story, lab.picture(Side::A).tallies);
     assert!(story.steps.is_sorted_by_key(|step| step.at));
     story.steps.iter().for_each(|step| step.event.into_iter().for_each(|id| assert_event(run, step, id)));
     // Primary/backup counts again each time that it repeats its request.
@@ -132,7 +132,7 @@ fn every_step_is_true_however_the_playhead_got_there() {
             );
             play_on(&mut lab, 3_000);
             if seed % 2 == 1 {
-                lab.apply(|lab| lab.watch.start(&mut lab.workspace));
+                lab.apply(|lab| lab.explain.watch.start(&mut lab.workspace));
             }
             for _ in 0..5 + 4 * (seed % 2) {
                 lab.act(gesture(&lab, &mut random));
@@ -143,17 +143,21 @@ fn every_step_is_true_however_the_playhead_got_there() {
             }
             lab.apply(|lab| lab.open_steps(Start::First));
             rounds += check_steps(&mut lab);
-            lab.apply(|lab| lab.stepper.close(&mut lab.workspace));
+            lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
             settle(&mut lab);
-            let (played, now) = (lab.story.steps.clone(), lab.run(Side::A).session.now());
+            let (played, now) = (lab.explain.story.steps.clone(), lab.run(Side::A).session.now());
             let mut guest = open(&link(&lab));
             guest.apply(|guest| guest.workspace.choose_key(lab.workspace.chosen_key()));
-            assert!(played.is_empty() || guest.story.steps == played, "{:#?} {played:#?}", guest.story.steps);
+            assert!(
+                played.is_empty() || guest.explain.story.steps == played,
+                "{:#?} {played:#?}",
+                guest.explain.story.steps
+            );
             for at in [Time(now.0 / 2), now] {
                 lab.scrub(at);
                 settle(&mut lab);
             }
-            assert_eq!(lab.story.steps, played);
+            assert_eq!(lab.explain.story.steps, played);
         }
     }
     assert!(checked.iter().all(|count| *count > 10) && rounds > 3, "{checked:?} {rounds}");

@@ -44,8 +44,9 @@ fn drag_and_cut() -> Lab {
 }
 
 fn said(lab: &Lab) -> Option<String> {
-    let earlier = lab.story.earlier(lab.story.steps().first()?.at);
-    let steps = lab.story.steps().iter().filter(|step| step.event.is_some()).map(|step| plain(&step.text));
+    let earlier = lab.explain.story.earlier(lab.explain.story.steps().first()?.at);
+    let steps =
+        lab.explain.story.steps().iter().filter(|step| step.event.is_some()).map(|step| plain(&step.text));
     Some(earlier.into_iter().chain(steps).collect::<Vec<_>>().join(" / "))
 }
 
@@ -64,10 +65,10 @@ fn watch(lab: &mut Lab) -> Vec<usize> {
     let mut played = Vec::new();
     while lab.clock().playing {
         lab.tick(100.0, &mut || true);
-        played.push(lab.stepper.current().unwrap().1);
+        played.push(lab.explain.stepper.current().unwrap().1);
         assert!(played.len() < 600, "it still plays after a minute");
     }
-    lab.apply(|lab| lab.stepper.close(&mut lab.workspace));
+    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
     settle(lab);
     played
 }
@@ -187,7 +188,7 @@ fn a_link_that_locks_the_time_has_steps_but_cannot_be_rewound() {
     let sender = drag_and_cut();
     let code = sender.run(Side::A).session.link_with(Locks::from_iter([Lock::Time])).expect("it is short");
     let mut lab = open(&Route::Run(code).print());
-    assert!(lab.story.is_shown(&lab.workspace));
+    assert!(lab.explain.story.is_shown(&lab.workspace));
     assert!(watch(&mut lab).is_empty());
     assert_eq!(moment(&lab), moment(&sender));
 }

@@ -18,12 +18,12 @@ fn watching(scenario: netsplit_scenario::Scenario) -> Lab {
     let mut lab = open("#/lab");
     assert!(lab.load(scenario), "{:?}", lab.workspace.out.notices());
     play_on(&mut lab, 1_000);
-    lab.apply(|lab| lab.watch.start(&mut lab.workspace));
+    lab.apply(|lab| lab.explain.watch.start(&mut lab.workspace));
     lab
 }
 
 fn strip(lab: &mut Lab) -> ValueStrip {
-    lab.watch.strip(&lab.workspace.runs[Side::A]).expect("a key is watched")
+    lab.explain.watch.strip(&lab.workspace.runs[Side::A]).expect("a key is watched")
 }
 
 #[test]

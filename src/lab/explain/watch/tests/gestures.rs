@@ -28,7 +28,7 @@ fn texts<'a>(tiles: impl IntoIterator<Item = &'a ValueTile>) -> Vec<String> {
 }
 
 fn check_replicas(lab: &mut Lab, about: &str) {
-    let strip = lab.watch.strip(&lab.workspace.runs[Side::A]).expect("a key is watched");
+    let strip = lab.explain.watch.strip(&lab.workspace.runs[Side::A]).expect("a key is watched");
     let (run, key) = (lab.run(Side::A), lab.workspace.watched());
     assert!(!replicas(lab).is_empty(), "{about}");
     for mark in lab.picture(Side::A).nodes {
@@ -113,9 +113,9 @@ fn trial(mode: &ReplicationMode, seed: u64) -> usize {
     play_on(&mut lab, 2_000);
     let past = |lab: &Lab| (lab.run(Side::A).session.hash(), lab.run(Side::A).session.scenario().clone());
     let (before, trace) = (past(&lab), lab.run(Side::A).session.cluster().trace().clone());
-    lab.apply(
-        |lab| if seed % 4 == 2 { lab.workspace.watch(Key(1)) } else { lab.watch.start(&mut lab.workspace) },
-    );
+    lab.apply(|lab| {
+        if seed % 4 == 2 { lab.workspace.watch(Key(1)) } else { lab.explain.watch.start(&mut lab.workspace) }
+    });
     assert_eq!(past(&lab), before);
     click(&mut lab, ADA, false);
     let mut replay = netsplit_scenario::Session::new(past(&lab).1).expect("it is valid");

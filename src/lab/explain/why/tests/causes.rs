@@ -22,7 +22,7 @@ use crate::shell::tests::play_on;
 use crate::state::run::side::Side;
 
 fn explain(lab: &mut Lab, subject: Subject) -> Explanation {
-    lab.why.explain(&mut lab.workspace.runs[Side::A], Side::A, subject).expect("it is explained")
+    lab.explain.why.explain(&mut lab.workspace.runs[Side::A], Side::A, subject).expect("it is explained")
 }
 
 fn explain_status(lab: &mut Lab) -> Explanation {

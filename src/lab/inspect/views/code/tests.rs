@@ -10,8 +10,8 @@ use crate::shell::tests::played;
 use crate::state::run::selection::Selected;
 
 fn shown(lab: &mut Lab) -> (EventId, Option<CodeTrace>) {
-    lab.views[Side::A].code.follow(&mut lab.workspace, Side::A);
-    lab.views[Side::A].code.shown.clone().expect("something was handled")
+    lab.inspect.views[Side::A].code.follow(&mut lab.workspace, Side::A);
+    lab.inspect.views[Side::A].code.shown.clone().expect("something was handled")
 }
 
 fn text(path: &str) -> String {
@@ -26,7 +26,7 @@ fn the_latest_handled_event_is_shown_with_its_handler() {
     let event = lab.run(Side::A).session.cluster().trace()[id.index()];
     assert!(handler(event.kind).is_some());
     let functions = found.expect("code ran").functions;
-    let function = lab.views[Side::A].code.function().expect("a function");
+    let function = lab.inspect.views[Side::A].code.function().expect("a function");
     assert!(function.name.contains("::on_") && function == &functions[0], "{functions:?}");
     let file = File::new(function.path, &text(function.path));
     assert!(file.is_compiled);
@@ -70,12 +70,12 @@ fn steps_go_to_what_the_same_node_handled() {
     let of = |lab: &Lab, id: EventId| handler(lab.run(Side::A).session.cluster().trace()[id.index()].kind);
     let (now, _) = shown(&mut lab);
     let node = of(&lab, now);
-    lab.apply(|lab| lab.views[Side::A].code.go_to_handled(&mut lab.workspace, Side::A, false));
+    lab.apply(|lab| lab.inspect.views[Side::A].code.go_to_handled(&mut lab.workspace, Side::A, false));
     let (before, _) = shown(&mut lab);
     assert!(before < now);
     assert_eq!((of(&lab, before), lab.run(Side::A).selected), (node, Some(Selected::Event(before))));
     // The trace ends at the playhead, so the run plays on to the next event.
-    lab.apply(|lab| lab.views[Side::A].code.go_to_handled(&mut lab.workspace, Side::A, true));
+    lab.apply(|lab| lab.inspect.views[Side::A].code.go_to_handled(&mut lab.workspace, Side::A, true));
     let (after, _) = shown(&mut lab);
     assert_eq!((after, of(&lab, after)), (now, node));
 }
@@ -84,7 +84,7 @@ fn steps_go_to_what_the_same_node_handled() {
 fn a_source_file_that_differs_from_the_compiled_one_is_detected() {
     let mut lab = played(800);
     shown(&mut lab);
-    let path = lab.views[Side::A].code.function().expect("a function").path;
+    let path = lab.inspect.views[Side::A].code.function().expect("a function").path;
     assert!(!File::new(path, &text(path).replacen("self", "elf", 1)).is_compiled);
     assert!(!File::new("elsewhere", "").is_compiled);
 }

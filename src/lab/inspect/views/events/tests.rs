@@ -25,7 +25,7 @@ fn settle(lab: &mut Lab) -> usize {
     for _ in 0..100_000 {
         lab.tick(1.0, &mut || false);
         if !lab.is_animating() {
-            return lab.views[Side::A].events.matches.len();
+            return lab.inspect.views[Side::A].events.matches.len();
         }
     }
     panic!("the search never ends");
@@ -36,9 +36,9 @@ fn a_closed_list_costs_nothing() {
     let mut lab = open(50);
     lab.workspace.page.panel = None;
     lab.run_mut(Side::A).session.advance(Time(90_000_000), u64::MAX);
-    let known = lab.views[Side::A].events.known;
+    let known = lab.inspect.views[Side::A].events.known;
     lab.tick(1.0, &mut || true);
-    assert_eq!(lab.views[Side::A].events.known, known);
+    assert_eq!(lab.inspect.views[Side::A].events.known, known);
     assert!(!lab.is_animating());
 }
 
@@ -47,11 +47,11 @@ fn the_list_is_as_long_as_the_trace() {
     let mut lab = open(2_000);
     let length = lab.run(Side::A).session.cluster().trace().len();
     assert!(length > 500, "{length}");
-    assert_eq!(lab.views[Side::A].events.listed().len(), length);
+    assert_eq!(lab.inspect.views[Side::A].events.listed().len(), length);
     lab.apply(|lab| playback::go_to(&mut lab.workspace, Side::A, EventId(100)));
     let shorter = settle(&mut lab);
     assert_eq!(shorter, lab.run(Side::A).session.cluster().trace().len());
-    assert!(shorter <= 130 && lab.views[Side::A].events.listed().contains(&100));
+    assert!(shorter <= 130 && lab.inspect.views[Side::A].events.listed().contains(&100));
 }
 
 #[test]
@@ -59,23 +59,23 @@ fn filters_and_search_find_what_is_there_and_nothing_else() {
     let mut lab = open(1_500);
     let trace = lab.run(Side::A).session.cluster().trace().kept().to_vec();
     for (name, _) in KINDS {
-        lab.views[Side::A].events.filter.hidden = [name].into();
+        lab.inspect.views[Side::A].events.filter.hidden = [name].into();
         let left = trace.iter().filter(|event| kind(event.kind) != name).count();
         assert_eq!(settle(&mut lab), left, "{name}");
     }
     let endpoint = Some(Endpoint::from(NodeId(0)));
-    lab.views[Side::A].events.filter = Filter { endpoint, ..Filter::default() };
+    lab.inspect.views[Side::A].events.filter = Filter { endpoint, ..Filter::default() };
     let history = lab.run(Side::A).session.cluster().history();
     let there = trace.iter().filter(|event| endpoints(event.kind, history).contains(&endpoint)).count();
     assert_eq!(settle(&mut lab), there);
-    lab.views[Side::A].events.filter = Filter { search: " WRITE ".to_owned(), ..Filter::default() };
+    lab.inspect.views[Side::A].events.filter = Filter { search: " WRITE ".to_owned(), ..Filter::default() };
     let words = (0..trace.len() as u32)
         .filter(|id| lab.run(Side::A).describe_event(EventId(*id)).to_lowercase().contains("write"));
     let words: Vec<u32> = words.collect();
     settle(&mut lab);
-    assert_eq!(lab.views[Side::A].events.listed(), words);
+    assert_eq!(lab.inspect.views[Side::A].events.listed(), words);
     assert!(!words.is_empty() && words.len() < trace.len());
-    lab.views[Side::A].events.filter.search = "no such thing".repeat(50);
+    lab.inspect.views[Side::A].events.filter.search = "no such thing".repeat(50);
     assert_eq!(settle(&mut lab), 0);
 }
 
@@ -83,19 +83,19 @@ fn filters_and_search_find_what_is_there_and_nothing_else() {
 fn a_search_runs_in_slices_and_reports_its_progress() {
     let mut lab = open(3_000);
     let length = lab.run(Side::A).session.cluster().trace().len();
-    lab.views[Side::A].events.filter.search = "sent".to_owned();
+    lab.inspect.views[Side::A].events.filter.search = "sent".to_owned();
     lab.tick(1.0, &mut || false);
     assert!(lab.is_animating());
-    assert!(lab.views[Side::A].events.count(length).contains("so far"));
-    assert_eq!(lab.views[Side::A].events.known, BATCH);
+    assert!(lab.inspect.views[Side::A].events.count(length).contains("so far"));
+    assert_eq!(lab.inspect.views[Side::A].events.known, BATCH);
     settle(&mut lab);
-    assert!(lab.views[Side::A].events.count(length).ends_with(" match"));
+    assert!(lab.inspect.views[Side::A].events.count(length).ends_with(" match"));
 }
 
 #[test]
 fn events_that_changed_while_the_list_was_closed_are_searched_again() {
     let mut lab = open(1_000);
-    lab.views[Side::A].events.filter.hidden = ["sent"].into();
+    lab.inspect.views[Side::A].events.filter.hidden = ["sent"].into();
     settle(&mut lab);
     lab.workspace.page.panel = None;
     lab.apply(|lab| playback::go_to(&mut lab.workspace, Side::A, EventId(100)));
@@ -106,7 +106,7 @@ fn events_that_changed_while_the_list_was_closed_are_searched_again() {
     settle(&mut lab);
     let trace = lab.run(Side::A).session.cluster().trace().kept().iter().enumerate();
     let left = trace.filter(|(_, event)| kind(event.kind) != "sent").map(|(id, _)| id as u32);
-    assert!(lab.views[Side::A].events.listed().iter().copied().eq(left));
+    assert!(lab.inspect.views[Side::A].events.listed().iter().copied().eq(left));
 }
 
 #[test]
@@ -122,23 +122,27 @@ fn a_new_run_resets_the_list() {
 #[test]
 fn a_nodes_viewpoint_lists_only_events_that_it_observes() {
     let mut lab = open(1_000);
-    let all = lab.views[Side::A].events.matches.len();
+    let all = lab.inspect.views[Side::A].events.matches.len();
     lab.run_mut(Side::A).viewpoint = Some(NodeId(0));
     lab.tick(1.0, &mut || true);
     let seen = settle(&mut lab);
     assert!(seen < all && seen > 0);
     let trace = lab.run(Side::A).session.cluster().trace().kept();
     assert!(
-        lab.views[Side::A].events.listed().iter().all(|id| lab.run(Side::A).is_visible(&trace[*id as usize]))
+        lab.inspect.views[Side::A]
+            .events
+            .listed()
+            .iter()
+            .all(|id| lab.run(Side::A).is_visible(&trace[*id as usize]))
     );
 }
 
 #[test]
 fn keys_move_the_selection() {
     let mut lab = open(500);
-    let last = lab.views[Side::A].events.matches.len() as u32 - 1;
+    let last = lab.inspect.views[Side::A].events.matches.len() as u32 - 1;
     let mut walk = |by| {
-        lab.views[Side::A].events.move_selection(&mut lab.workspace.runs[Side::A], by);
+        lab.inspect.views[Side::A].events.move_selection(&mut lab.workspace.runs[Side::A], by);
         lab.run(Side::A).selected_event().map(|(id, _)| id.0)
     };
     assert_eq!(walk(-1), Some(last), "from below the list");
@@ -148,8 +152,8 @@ fn keys_move_the_selection() {
     assert_eq!(walk(1), Some(last));
     assert_eq!(walk(isize::MIN), Some(0));
     assert_eq!(walk(10), Some(10));
-    lab.views[Side::A].events.search("no such thing".to_owned());
+    lab.inspect.views[Side::A].events.search("no such thing".to_owned());
     settle(&mut lab);
-    lab.views[Side::A].events.move_selection(&mut lab.workspace.runs[Side::A], 1);
+    lab.inspect.views[Side::A].events.move_selection(&mut lab.workspace.runs[Side::A], 1);
     assert_eq!(lab.run(Side::A).selected, Some(Selected::Event(EventId(10))), "nowhere to go");
 }

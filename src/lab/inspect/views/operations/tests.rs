@@ -22,13 +22,18 @@ fn opened(ms: u64) -> Lab {
 
 fn play(lab: &mut Lab, ms: u64) {
     play_on(lab, ms);
-    let (run, views) = (&mut lab.workspace.runs[Side::A], &mut lab.views[Side::A]);
+    let (run, views) = (&mut lab.workspace.runs[Side::A], &mut lab.inspect.views[Side::A]);
     views.operations.follow(run);
     views.spacetime.change_window(run, WindowIntent::ShowedAll);
 }
 
 fn draw(lab: &Lab) -> Bars {
-    bars(lab.run(Side::A), &lab.views[Side::A].operations, lab.views[Side::A].spacetime.window(), None)
+    bars(
+        lab.run(Side::A),
+        &lab.inspect.views[Side::A].operations,
+        lab.inspect.views[Side::A].spacetime.window(),
+        None,
+    )
 }
 
 fn history(lab: &Lab) -> &[Operation] {
@@ -44,7 +49,7 @@ fn every_operation_is_a_bar_from_its_call_to_its_answer() {
     let lab = opened(600);
     let Bars { lanes, bars, left_out, .. } = draw(&lab);
     assert_eq!((bars.len(), left_out), (history(&lab).len(), 0));
-    let window = lab.views[Side::A].spacetime.window();
+    let window = lab.inspect.views[Side::A].spacetime.window();
     for bar in &bars {
         let operation = &history(&lab)[bar.op.index()];
         assert!((bar.from - window.x(operation.invoked)).abs() < 3.1, "{bar:?}");
@@ -59,7 +64,7 @@ fn every_operation_is_a_bar_from_its_call_to_its_answer() {
 #[test]
 fn a_linearizable_history_has_a_point_on_every_completed_bar() {
     let lab = opened(600);
-    assert_eq!(lab.views[Side::A].operations.linearizable, Some(true));
+    assert_eq!(lab.inspect.views[Side::A].operations.linearizable, Some(true));
     let bars = draw(&lab).bars;
     let is_done = |op: OpId| history(&lab)[op.index()].outcome.is_success();
     let done: Vec<_> = bars.iter().filter(|bar| is_done(bar.op)).collect();
@@ -76,7 +81,7 @@ fn a_stale_read_is_marked_and_explained() {
     // Reads go to any replica, and writes wait for none.
     lab.open_example(1);
     play(&mut lab, 3_000);
-    let operations = &lab.views[Side::A].operations;
+    let operations = &lab.inspect.views[Side::A].operations;
     assert_eq!((operations.linearizable, operations.points.len()), (Some(false), 0));
     let witness = history(&lab).iter().rfind(|op| operations.is_witness(op.id)).expect("a witness");
     let drawn = draw(&lab).bars;
@@ -104,9 +109,9 @@ fn a_stale_read_is_marked_and_explained() {
 #[test]
 fn a_fresh_read_is_not_called_stale() {
     let lab = opened(1_500);
-    assert_eq!(lab.views[Side::A].operations.linearizable, Some(true));
+    assert_eq!(lab.inspect.views[Side::A].operations.linearizable, Some(true));
     let reads = || history(&lab).iter().filter(|op| matches!(op.outcome, Outcome::Read(_)));
-    assert!(reads().count() > 3 && lab.views[Side::A].operations.broken.is_empty());
+    assert!(reads().count() > 3 && lab.inspect.views[Side::A].operations.broken.is_empty());
     assert!(!reads().any(|read| is_called_stale(&lab, read)));
 }
 
@@ -115,7 +120,7 @@ fn keys_lead_to_the_operations_of_a_client_and_to_the_next() {
     let lab = opened(800);
     let history = lab.run(Side::A).session.cluster().history();
     let beside = |from: &Operation, on, down| {
-        lab.views[Side::A]
+        lab.inspect.views[Side::A]
             .operations
             .beside(from, on, down, history)
             .map(|op| &history.operations[op.index()])
@@ -137,7 +142,7 @@ fn the_timeline_follows_a_truncated_history() {
     lab.act_by_menu(Action::Crash(NodeId(0)));
     play(&mut lab, 1_500);
     let after = draw(&lab);
-    lab.views[Side::A].operations.invalidate();
+    lab.inspect.views[Side::A].operations.invalidate();
     play(&mut lab, 0);
     assert_eq!(after, draw(&lab));
 }

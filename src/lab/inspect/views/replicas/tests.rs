@@ -26,7 +26,7 @@ fn play_to(lab: &mut Lab, ms: u64) {
 
 fn table(lab: &Lab) -> Keys<'_> {
     let nodes: Vec<&NodeFrame> = lab.run(Side::A).frame.nodes.iter().collect();
-    keys(lab.run(Side::A), &nodes, &Logs::of(lab.run(Side::A), &nodes), &lab.views[Side::A].replicas)
+    keys(lab.run(Side::A), &nodes, &Logs::of(lab.run(Side::A), &nodes), &lab.inspect.views[Side::A].replicas)
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn a_replica_that_lags_is_marked_and_the_filter_finds_it() {
         assert_eq!(row.cells[0].1, State::Newest);
     }
     let behind = behind.len();
-    lab.views[Side::A].replicas.differing = true;
+    lab.inspect.views[Side::A].replicas.differing = true;
     let only = table(&lab);
     assert!(only.rows.len() == behind && only.rows.iter().all(|row| row.differs));
     // A node that is down shows its disk, which doesn't count as a difference.
@@ -66,7 +66,7 @@ fn a_replica_that_lags_is_marked_and_the_filter_finds_it() {
     assert_eq!(table(&lab).differing, 0);
     // A single node has nothing to differ from.
     let nodes = [&lab.run(Side::A).frame.nodes[2]];
-    let alone = keys(lab.run(Side::A), &nodes, &Logs::default(), &lab.views[Side::A].replicas);
+    let alone = keys(lab.run(Side::A), &nodes, &Logs::default(), &lab.inspect.views[Side::A].replicas);
     assert!(alone.differing == 0 && alone.rows.iter().all(|row| row.cells.len() == 1));
 }
 
@@ -106,13 +106,13 @@ fn ten_thousand_keys_are_shown_one_page_at_a_time() {
     lab.run_mut(Side::A).frame.nodes[1].replica.keys.remove(7_777);
     let first = table(&lab);
     assert_eq!((first.rows.len(), first.listed, first.differing), (PAGE, 10_000, 1));
-    lab.views[Side::A].replicas.from = 9_995;
+    lab.inspect.views[Side::A].replicas.from = 9_995;
     let last = table(&lab);
     assert_eq!((last.from, last.rows.last().map(|row| row.key)), (9_990, Some(Key(9_999))));
     // A list that got shorter shows its last page.
-    lab.views[Side::A].replicas.differing = true;
+    lab.inspect.views[Side::A].replicas.differing = true;
     let only = table(&lab);
     assert_eq!((only.from, only.rows.len(), only.rows[0].key), (0, 1, Key(7_777)));
-    lab.views[Side::A].replicas.from = usize::MAX;
+    lab.inspect.views[Side::A].replicas.from = usize::MAX;
     assert_eq!(table(&lab).from, 0);
 }

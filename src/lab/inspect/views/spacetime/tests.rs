@@ -42,13 +42,13 @@ fn opened(file: &str, ms: u64) -> Lab {
 /// Does something as the page does: in a dispatch, and followed by a render.
 fn with(lab: &mut Lab, action: impl Fn(&mut SpaceTime, &mut crate::state::workspace::Workspace)) {
     lab.dispatch(crate::shell::To::A, &|lab, side| {
-        action(&mut lab.views[side].spacetime, &mut lab.workspace);
+        action(&mut lab.inspect.views[side].spacetime, &mut lab.workspace);
     });
     lab.update_diagram(A);
 }
 
 fn state(lab: &Lab) -> &SpaceTime {
-    &lab.views[A].spacetime
+    &lab.inspect.views[A].spacetime
 }
 
 fn arrows(lab: &Lab) -> Vec<Message> {
@@ -186,7 +186,7 @@ fn a_diagram_that_has_followed_the_run_equals_a_fresh_one() {
     }
     with(&mut lab, |state, _| state.hold_axis(true));
     let grown = arrows(&lab);
-    lab.views[A].spacetime.invalidate();
+    lab.inspect.views[A].spacetime.invalidate();
     lab.update_diagram(A);
     let ids =
         |arrows: &[Message]| arrows.iter().map(|message| (message.id, message.end())).collect::<Vec<_>>();
@@ -201,7 +201,7 @@ fn a_diagram_that_has_turned_pages_addresses_messages_as_a_fresh_one_does() {
     let first = start(&lab);
     for _ in 0..30 {
         play_on(&mut lab, 5);
-        lab.views[A].spacetime.update(&lab.workspace.runs[A], Key(0), true);
+        lab.inspect.views[A].spacetime.update(&lab.workspace.runs[A], Key(0), true);
     }
     assert!(start(&lab) > first + Span::from_ms(100));
     with(&mut lab, |state, _| state.hold_axis(true));
@@ -210,7 +210,7 @@ fn a_diagram_that_has_turned_pages_addresses_messages_as_a_fresh_one_does() {
         recording.messages.iter().map(|message| (message.id, message.nth, message.end())).collect::<Vec<_>>()
     };
     let turned = addresses(&lab);
-    lab.views[A].spacetime.invalidate();
+    lab.inspect.views[A].spacetime.invalidate();
     lab.update_diagram(A);
     assert!(!turned.is_empty());
     assert_eq!(turned, addresses(&lab));

@@ -196,7 +196,7 @@ impl Sample {
         }
         self.play(&mut lab, &cluster, &[1_500]);
         if is_watched && lab.workspace.can_watch() {
-            lab.apply(|lab| lab.watch.start(&mut lab.workspace));
+            lab.apply(|lab| lab.explain.watch.start(&mut lab.workspace));
             settle(&mut lab);
             for button in 0..2 {
                 let client = ClientId(random.below(lab.run(Side::A).frame.clients.len() as u64) as u16);

@@ -284,7 +284,7 @@ fn no_client_of_paxos_decides_faster_than_a_round_trip_to_its_nearest_peer() {
     let mut lab = playing(switched_to("paxos", &three_cities("raft", &[])));
     let view = lab.meters_view();
     assert_eq!(view.meters[0].headline.number.metric, "meters.decision_ms");
-    let writes = lab.meters.latencies(Side::A).iter().flatten().filter(|one| one.of_writes);
+    let writes = lab.results.meters.latencies(Side::A).iter().flatten().filter(|one| one.of_writes);
     let all: Vec<f64> = writes.map(|one| one.ms).collect();
     assert!(!all.is_empty() && all.iter().all(|ms| *ms > 59.0), "{all:?}");
 }
@@ -300,7 +300,8 @@ fn a_comparison_is_about_the_same_clients_and_uses_the_availability_of_the_meter
     let [latency, _, availability] = lab.meters_view().meters;
     assert_eq!(latency.headline.warning, "A: 1 client unserved");
     assert!(latency.headline.other.expect("run A’s").is_partial && !latency.headline.number.is_partial);
-    let table = crate::compare::side_by_side::table(&mut lab.workspace.runs, lab.percentiles.quantity());
+    let table =
+        crate::compare::side_by_side::table(&mut lab.workspace.runs, lab.inspect.percentiles.quantity());
     let first = table.gist()[0];
     assert_eq!((first.values[1], availability.headline.number.value()), (Some(1.0), Some(1.0)));
     assert!(first.figure.metric.title.starts_with("Availability since 8"), "{first:?}");
@@ -450,7 +451,7 @@ fn paxos_gets_unused_keys_and_shows_agreement() {
     assert!(latency.headline.number.value().is_some_and(|ms| ms > 50.0), "{:?}", latency.headline.number);
     assert_eq!(words(&consistency), ("agreement", "holds"));
     assert!(availability.headline.number.value() > Some(0.9), "{:?}", availability.headline.number);
-    assert_eq!(lab.fault_search.guarantee(lab.shown_run()), "agreement");
+    assert_eq!(lab.check.fault_search.guarantee(lab.shown_run()), "agreement");
     assert_eq!((paxos.keys, switched_to("raft", &paxos).keys), (1_000, 1));
 }
 
@@ -468,7 +469,8 @@ fn a_lock_shows_a_lost_update_even_though_its_tokens_are_in_order() {
     let [_, consistency, _] = lab.meters_view().meters;
     assert_eq!(words(&consistency), ("no lost updates", "violated"));
     let (side, subject) = consistency.headline.why.expect("it can be explained");
-    let explanation = lab.why.explain(&mut lab.workspace.runs[side], side, subject).expect("an explanation");
+    let explanation =
+        lab.explain.why.explain(&mut lab.workspace.runs[side], side, subject).expect("an explanation");
     assert!(explanation.says.contains("missing"), "{}", explanation.says);
 }
 
@@ -493,7 +495,8 @@ fn broadcast_shows_and_explains_its_delivery_order() {
     assert_eq!(words(&consistency), ("of all broadcasts", "violated"));
     assert!(crate::results::status::tests::said(&mut lab).starts_with("Delivery order is violated"));
     let (side, subject) = consistency.headline.why.expect("it can be explained");
-    let explanation = lab.why.explain(&mut lab.workspace.runs[side], side, subject).expect("an explanation");
+    let explanation =
+        lab.explain.why.explain(&mut lab.workspace.runs[side], side, subject).expect("an explanation");
     assert!(explanation.title.starts_with("Delivery order is violated"), "{}", explanation.title);
     assert!(explanation.says.contains("different sequences"), "{}", explanation.says);
 }

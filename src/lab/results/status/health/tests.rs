@@ -78,7 +78,7 @@ fn why_says_which_faults_took_the_shard_down_and_why_one_replica_is_not_enough()
     let mut lab = after_two_crashes();
     let subject = lab.status(Side::A).and_then(|status| status.why).expect("it offers Why?");
     let why = lab
-        .apply(|lab| lab.why.explain(&mut lab.workspace.runs[Side::A], Side::A, subject))
+        .apply(|lab| lab.explain.why.explain(&mut lab.workspace.runs[Side::A], Side::A, subject))
         .expect("it explains");
     assert_eq!(why.title, "Shard B is unavailable, with its 12 keys");
     let bars: Vec<(Look, &str)> = why.bars.iter().map(|bar| (bar.look, bar.text.as_str())).collect();
@@ -146,7 +146,7 @@ fn the_meters_have_a_row_for_each_shard_and_compare_the_latency_of_the_same_shar
     assert_eq!((rows.len(), readings), (6, vec!["2 of 3 up", "1 of 3 up", "2 of 3 up"]));
     let (picture, _) = with_meters("", crate::state::geometry::Size { width: 800.0, height: 500.0 }, &view);
     assert!(picture.contains("B 1 of 3 up") && picture.contains("no majority"));
-    lab.meters.show_by_client(true);
+    lab.results.meters.show_by_client(true);
     assert_eq!(lab.meters_view().by_shard, Some(Vec::new()));
 }
 

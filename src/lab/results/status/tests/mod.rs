@@ -121,7 +121,7 @@ fn it_gives_nothing_away_before_the_reveal_or_from_a_nodes_viewpoint() {
     lab.run_mut(Side::A).viewpoint = Some(NodeId(0));
     assert_eq!(lab.status(Side::A), None);
     lab.run_mut(Side::A).viewpoint = None;
-    lab.apply(|lab| lab.present.start(&mut lab.workspace));
+    lab.apply(|lab| lab.teach.present.start(&mut lab.workspace));
     assert_eq!(lab.status(Side::A), None);
 }
 
@@ -153,10 +153,10 @@ fn it_is_true_and_short_for_every_protocol_and_fault() {
                 assert!(!fails || status.why.is_some(), "{about}");
                 if let Some(subject) = status.why {
                     lab.apply(|lab| {
-                        lab.stepper.open_at(&mut lab.workspace, Side::A, Some(subject), Start::Here);
+                        lab.explain.stepper.open_at(&mut lab.workspace, Side::A, Some(subject), Start::Here);
                     });
                     assert!(explanation(&mut lab).is_some(), "{about}");
-                    lab.apply(|lab| lab.stepper.close(&mut lab.workspace));
+                    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
                 }
             }
         }
@@ -189,10 +189,12 @@ fn every_example_has_a_sentence_and_an_explanation_under_faults() {
             let status = lab.status(Side::A).expect("it is shown");
             assert!(!status.text.is_empty());
             if let Some(subject) = status.why {
-                lab.apply(|lab| lab.stepper.open_at(&mut lab.workspace, Side::A, Some(subject), Start::Here));
+                lab.apply(|lab| {
+                    lab.explain.stepper.open_at(&mut lab.workspace, Side::A, Some(subject), Start::Here)
+                });
                 let why = explanation(&mut lab).unwrap_or_else(|| panic!("example {number}: {status:?}"));
                 assert!(!why.terms.contains("bug"), "example {number}: {why:?}");
-                lab.apply(|lab| lab.stepper.close(&mut lab.workspace));
+                lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
             }
         }
     }
@@ -307,7 +309,7 @@ fn a_refused_change_is_the_headline_until_the_next_one() {
     lab.shard_by(Side::A, "range");
     settle(&mut lab);
     play_on(&mut lab, 4_000);
-    lab.apply(|lab| lab.sharding.reshape(&mut lab.workspace, Side::A, Reshape::Leave(NodeId(1))));
+    lab.apply(|lab| lab.design.sharding.reshape(&mut lab.workspace, Side::A, Reshape::Leave(NodeId(1))));
     play_on(&mut lab, 1_000);
     lab.tick(16.0, &mut || true);
     let reason = "there would be fewer nodes than replicas per shard.";

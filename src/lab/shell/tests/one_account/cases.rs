@@ -87,7 +87,7 @@ fn less_loss_on_all_links_than_on_one_is_still_a_fault() {
     let network = lab.run(Side::A).scenario_now().network;
     after(&mut lab, Action::SetLink(n(1), n(3), LinkQuality { loss: 0.3, ..network }), 500);
     after(&mut lab, Action::SetNetwork(LinkQuality { loss: 0.2, ..network }), 500);
-    assert_eq!(lab.story.steps().iter().filter(|step| step.is_fault).count(), 2);
+    assert_eq!(lab.explain.story.steps().iter().filter(|step| step.is_fault).count(), 2);
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn the_cards_and_the_meters_stay_live_after_a_switch_of_protocol() {
     try_remedies(&mut lab);
     play_on(&mut lab, 2_000);
     let screen = Screen::of(&mut lab, Side::A);
-    assert!(lab.trade.has_table() && screen.window().to == screen.now, "{screen}");
+    assert!(lab.compare.trade.has_table() && screen.window().to == screen.now, "{screen}");
     assert_eq!(screen.availability.now.value(), Some(0.0), "{screen}");
 }
 
@@ -149,7 +149,7 @@ fn the_cards_wait_for_the_panels_unless_a_fault_changes_the_map() {
 fn an_election_keeps_its_pace_during_a_request_and_one_skip_ends_both() {
     let mut lab = three_cities("raft");
     (lab.workspace.page.reduced_motion, lab.workspace.clock.stays_paused) = (false, false);
-    lab.apply(|lab| lab.watch.start(&mut lab.workspace));
+    lab.apply(|lab| lab.explain.watch.start(&mut lab.workspace));
     lab.act(Action::Crash(NodeId(0)));
     let of_election = lab.slowdown();
     lab.apply(|lab| lab.send_watched(ClientId(1), Call::Write { key: Key::QUIET, value: Value::FRESH }));

@@ -213,9 +213,9 @@ fn watch(tab: &mut Tab, random: &mut Random) -> String {
     let (is_last, which) = (random.chance(0.3), random.below(2) as usize);
     tab.does(|lab| {
         if lab.workspace.is_watching() && is_last {
-            lab.watch.stop(&mut lab.workspace);
+            lab.explain.watch.stop(&mut lab.workspace);
         } else if lab.workspace.can_watch() && lab.run(Side::A).is_present(client.into()) {
-            lab.watch.start(&mut lab.workspace);
+            lab.explain.watch.start(&mut lab.workspace);
             let calls = lab.calls_for(lab.workspace.watched());
             calls.get(which).into_iter().for_each(|call| lab.send_watched(client, *call));
         }
@@ -225,12 +225,12 @@ fn watch(tab: &mut Tab, random: &mut Random) -> String {
 
 /// It checks every step on the way, and stays at one of them half of the time.
 fn ask_why(tab: &mut Tab, random: &mut Random) -> String {
-    if !tab.lab.stepper.is_open() {
+    if !tab.lab.explain.stepper.is_open() {
         let why = tab.lab.status(Side::A).and_then(|status| status.why);
-        if why.is_none() && !tab.lab.story.is_shown(&tab.lab.workspace) {
+        if why.is_none() && !tab.lab.explain.story.is_shown(&tab.lab.workspace) {
             return String::new();
         }
-        tab.does(|lab| lab.stepper.open_at(&mut lab.workspace, Side::A, why, Start::First));
+        tab.does(|lab| lab.explain.stepper.open_at(&mut lab.workspace, Side::A, why, Start::First));
         check_steps(&mut tab.lab);
     }
     // The card of a step's request describes that request, and not the account.
@@ -238,7 +238,7 @@ fn ask_why(tab: &mut Tab, random: &mut Random) -> String {
         || !tab.lab.picture(Side::A).dimmed.is_empty()
         || tab.lab.run(Side::A).frame.clients.len() < 2
     {
-        tab.does(|lab| lab.stepper.close(&mut lab.workspace));
+        tab.does(|lab| lab.explain.stepper.close(&mut lab.workspace));
     }
     String::new()
 }

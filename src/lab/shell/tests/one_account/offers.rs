@@ -9,7 +9,7 @@ use crate::compare::trade::tests::try_remedies;
 /// Presses the button, if there is one. Returns its label, which is empty otherwise.
 pub(super) fn accept(tab: &mut Tab) -> String {
     try_remedies(&mut tab.lab);
-    let Some(offer) = tab.lab.trade.offer().cloned() else { return String::new() };
+    let Some(offer) = tab.lab.compare.trade.offer().cloned() else { return String::new() };
     let mut previous = tab.lab.run(Side::A).session.scenario().clone();
     tab.does(Lab::accept_trade);
     if offer.control == "cut-off" {
@@ -17,7 +17,7 @@ pub(super) fn accept(tab: &mut Tab) -> String {
     }
     let screen = Screen::of(&mut tab.lab, Side::A);
     let (run, about) = (tab.lab.run(Side::A), format!("{}: {}", offer.label, offer.details));
-    let table = tab.lab.trade.table(run).unwrap_or_else(|| panic!("{about}: there is no table"));
+    let table = tab.lab.compare.trade.table(run).unwrap_or_else(|| panic!("{about}: there is no table"));
     assert!(!table.is_outdated, "{about}: the table doesn't reuse the offer's trial");
     if offer.control == "serve-more" {
         previous.keys = run.session.scenario().keys;

@@ -33,8 +33,8 @@ fn latest(lab: &mut Lab) -> Drawn {
     Drawn {
         is_playing: lab.clock().playing,
         headline: lab.result_headline(),
-        table: lab.trade.table(lab.run(Side::A)),
-        button: lab.trade.offer().map(|offer| offer.label.clone()),
+        table: lab.compare.trade.table(lab.run(Side::A)),
+        button: lab.compare.trade.offer().map(|offer| offer.label.clone()),
     }
 }
 

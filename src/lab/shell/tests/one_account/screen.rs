@@ -114,11 +114,11 @@ fn rows(lab: &Lab, steps: &[Step]) -> Vec<Row> {
     let row = |step: &Step| {
         Some(Row { number: step.number, at: step.at, event: step.event?, text: plain(&step.text) })
     };
-    steps.iter().filter(|_| lab.story.is_shown(&lab.workspace)).filter_map(row).collect()
+    steps.iter().filter(|_| lab.explain.story.is_shown(&lab.workspace)).filter_map(row).collect()
 }
 
 fn unfolded_rows(lab: &mut Lab) -> Vec<Row> {
-    let steps = lab.story.all_steps(&lab.workspace, &|run| lab.watch.steps(run), Time::MAX);
+    let steps = lab.explain.story.all_steps(&lab.workspace, &|run| lab.explain.watch.steps(run), Time::MAX);
     rows(lab, &steps)
 }
 
@@ -140,15 +140,15 @@ impl Screen {
         let [latency, consistency, availability] = view.meters.each_ref().map(|meter| &meter.headline);
         let counted =
             view.counts.iter().find(|count| count.side == side && count.metric == "thrown_away_writes");
-        let has_story = !is_comparing && !lab.follow.is_open();
+        let has_story = !is_comparing && !lab.explain.follow.is_open();
         let story = has_story.then(|| {
-            let shown = rows(lab, lab.story.steps());
+            let shown = rows(lab, lab.explain.story.steps());
             let is_folded = (1..).zip(&shown).any(|(number, row)| row.number != number);
-            let all = if is_folded { unfolded_rows(lab) } else { rows(lab, lab.story.steps()) };
+            let all = if is_folded { unfolded_rows(lab) } else { rows(lab, lab.explain.story.steps()) };
             (shown, all)
         });
-        let last = lab.story.steps().last().filter(|step| step.event.is_none());
-        let listed = lab.stepper.current().map_or(0, |(sequence, _)| sequence.stops.len());
+        let last = lab.explain.story.steps().last().filter(|step| step.event.is_none());
+        let listed = lab.explain.stepper.current().map_or(0, |(sequence, _)| sequence.stops.len());
         let run = lab.run(side);
         let cards = picture.clients.iter().map(|mark| Card {
             client: mark.client,

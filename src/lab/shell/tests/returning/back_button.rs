@@ -25,7 +25,7 @@ impl Tab {
     /// Presses the first button this many times, and plays the beat each time.
     fn walk(&mut self, times: usize) {
         for _ in 0..times {
-            let (scene, guide) = self.lab.guided.current(&self.lab.workspace).expect("a scene is open");
+            let (scene, guide) = self.lab.teach.guided.current(&self.lab.workspace).expect("a scene is open");
             let press = guide.dialogue(scene).buttons(Vec::new())[0].press;
             self.does(|lab| lab.apply(|lab| lab.press_scene_button(press)));
             while self.lab.workspace.clock.playing {

@@ -127,7 +127,7 @@ fn shuffled(seed: u64, mut steps: Vec<Step>) -> Vec<Step> {
 
 fn set(seed: u64, interrupt: &mut dyn FnMut() -> Interruption) -> String {
     let terms = |change: fn(&mut netsplit_gradebook::assignment::Terms)| -> Step {
-        Box::new(move |lab| lab.assignments.change_terms(&mut lab.workspace, &change))
+        Box::new(move |lab| lab.teach.assignments.change_terms(&mut lab.workspace, &change))
     };
     let steps = vec![
         terms(|terms| "Keep writing.".clone_into(&mut terms.words)),
@@ -137,7 +137,7 @@ fn set(seed: u64, interrupt: &mut dyn FnMut() -> Interruption) -> String {
     ];
     let mut teacher = Visit::open("#/open/assignment");
     teacher.follow(&shuffled(seed, steps), interrupt, Lab::edit_assignment);
-    teacher.tab.lab.assignments.route(None).print()
+    teacher.tab.lab.teach.assignments.route(None).print()
 }
 
 /// A crash makes the student miss the goal.
@@ -150,10 +150,14 @@ fn solve(
 ) -> String {
     let mut steps: Vec<Step> = vec![
         Box::new(move |lab| {
-            lab.assignments.change_draft(&mut lab.workspace.out, |draft| name.clone_into(&mut draft.name));
+            lab.teach
+                .assignments
+                .change_draft(&mut lab.workspace.out, |draft| name.clone_into(&mut draft.name));
         }),
         Box::new(|lab| {
-            lab.assignments.change_draft(&mut lab.workspace.out, |draft| draft.explanation += "It works.");
+            lab.teach
+                .assignments
+                .change_draft(&mut lab.workspace.out, |draft| draft.explanation += "It works.");
         }),
         Box::new(move |lab| lab.retitle(Side::A, name)),
     ];
@@ -163,7 +167,7 @@ fn solve(
     let mut student = Visit::open(link);
     student.follow(&shuffled(seed, steps), interrupt, |_| {});
     student.finish_grading();
-    student.tab.lab.assignments.own_token().expect("the student has a name")
+    student.tab.lab.teach.assignments.own_token().expect("the student has a name")
 }
 
 fn grade(
@@ -178,13 +182,13 @@ fn grade(
         Box::new(move |lab| lab.open_submissions(&documents))
     };
     let option = |change: fn(&mut Options)| -> Step {
-        Box::new(move |lab| lab.assignments.change_options(&mut lab.workspace.out, change))
+        Box::new(move |lab| lab.teach.assignments.change_options(&mut lab.workspace.out, change))
     };
     let link = link.to_owned();
     let mut steps: Vec<Step> = vec![Box::new(move |lab| lab.grade_assignment(&link)), file(0)];
     let choices = vec![
         file(1),
-        Box::new(|lab| lab.assignments.choose_export(&mut lab.workspace.out, Some(Site::Canvas))),
+        Box::new(|lab| lab.teach.assignments.choose_export(&mut lab.workspace.out, Some(Site::Canvas))),
         option(|options| options.points = Some(20.5)),
         option(|options| "Lab 2, part b".clone_into(&mut options.column)),
         option(|options| options.counted = Counted::Best),
@@ -195,13 +199,13 @@ fn grade(
     teacher.follow(&steps, interrupt, |lab| {
         grading::show(&mut lab.workspace);
         assert!(lab.takes_submissions() && lab.page().is_open(Panel::GRADING));
-        lab.assignments.recall_submissions(&mut lab.workspace);
+        lab.teach.assignments.recall_submissions(&mut lab.workspace);
     });
     teacher.finish_grading();
-    let options = teacher.tab.lab.assignments.options();
+    let options = teacher.tab.lab.teach.assignments.options();
     assert!(options.counted == Counted::Best && options.replaces_grades);
     for is_report in [false, true] {
-        teacher.does(|lab| lab.assignments.save_grades(&mut lab.workspace.out, is_report));
+        teacher.does(|lab| lab.teach.assignments.save_grades(&mut lab.workspace.out, is_report));
     }
     teacher.saved
 }

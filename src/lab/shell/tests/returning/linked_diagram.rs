@@ -40,7 +40,7 @@ fn finish(scene: &Scene) -> (View, String) {
 /// The lab's diagram, drawn with its own view or with another.
 fn picture(lab: &mut Lab, other: Option<&View>) -> String {
     lab.update_diagram(Side::A);
-    let (recording, view) = lab.views[Side::A].spacetime.shown().expect("it is recorded");
+    let (recording, view) = lab.inspect.views[Side::A].spacetime.shown().expect("it is recorded");
     draw(recording, other.unwrap_or(view), &Overlay::default(), Canvas::SLIDE).svg()
 }
 
@@ -70,7 +70,7 @@ fn a_scenes_words_go_into_an_embed_but_not_into_the_next_run() {
     assert!(shown.contains("Friday") && !shown.contains("v1") && !shown.contains(">c1<"));
     let is_bos_start =
         |grip: &Grip| matches!(grip.handle, Handle::Step(..)) && Place::Lane(NodeId(4).into()) == grip.place;
-    assert!(lab.views[Side::A].spacetime.grips(lab.run(Side::A)).iter().any(is_bos_start));
+    assert!(lab.inspect.views[Side::A].spacetime.grips(lab.run(Side::A)).iter().any(is_bos_start));
     let shared = share(&mut lab);
     assert!(picture(&mut open(&shared.replace("#/lab/", "#/embed/diagram/")), None) == shown);
     lab.apply(|lab| lab.open_address("#/example/three-cities", None));
@@ -83,7 +83,7 @@ fn share_keeps_what_the_user_has_hidden_while_the_diagram_is_open() {
     let mut sender = example("three-cities");
     play_on(&mut sender, 1_000);
     let (filter, name) =
-        (&mut sender.views[Side::A].spacetime.filter, &sender.workspace.runs[Side::A].names.nodes[2]);
+        (&mut sender.inspect.views[Side::A].spacetime.filter, &sender.workspace.runs[Side::A].names.nodes[2]);
     let view = format!("tab=spacetime&hide-lanes={name}&hide=request&timestamps=vector");
     filter.toggle_lane(NodeId(2).into());
     filter.toggle_kind("request");

@@ -23,8 +23,8 @@ pub(super) fn open(hash: &str) -> Lab {
 /// The fragment of the link that Share copies.
 pub(super) fn share(lab: &mut Lab) -> String {
     lab.deliver_events();
-    lab.apply(|lab| lab.share.open(&mut lab.workspace));
-    let address = &lab.share.card().expect("it is open").address;
+    lab.apply(|lab| lab.teach.share.open(&mut lab.workspace));
+    let address = &lab.teach.share.card().expect("it is open").address;
     address[address.find('#').expect("it has a fragment")..].to_owned()
 }
 
@@ -41,7 +41,7 @@ fn a_link_opens_the_tab_the_selection_and_the_meters_of_its_sender() {
     sender.workspace.watch(Key(2));
     sender.run_mut(Side::A).pointed.select_shard(Key(4));
     ring::show(&mut sender.workspace, Side::A, true);
-    sender.meters.show_by_client(true);
+    sender.results.meters.show_by_client(true);
     let hash = share(&mut sender);
     let view = "node=2&key=3&selected-shard=5&show=ring&meters=client";
     assert_eq!(suffix(&hash), format!("raft&sharding&tab=metrics&{view}"));

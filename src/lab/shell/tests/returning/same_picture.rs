@@ -18,8 +18,8 @@ const SIZE: Size = Size { width: 800.0, height: 525.0 };
 /// instructor's panel. It also closes the table of two designs, which needs a worker and has its own tests.
 fn look(lab: &mut Lab) -> Vec<(String, String)> {
     let mut parts = Vec::new();
-    (lab.replay, lab.workspace.page.panel) = (Replay::default(), None);
-    lab.trade.reset();
+    (lab.results.replay, lab.workspace.page.panel) = (Replay::default(), None);
+    lab.compare.trade.reset();
     for &side in lab.workspace.runs.sides() {
         let run = lab.run_mut(side);
         run.selected = None;
@@ -36,7 +36,7 @@ fn look(lab: &mut Lab) -> Vec<(String, String)> {
         let (status, run) = (lab.status(side), lab.run(side));
         let held = run.frame.nodes.iter().flat_map(|node| &node.replica.keys);
         let hues: Vec<u8> = held.map(|held| run.versions.hue(held.op)).collect();
-        let bar = lab.sharding.bar(&lab.workspace, side, SIZE.width);
+        let bar = lab.design.sharding.bar(&lab.workspace, side, SIZE.width);
         let band = (lab.band_feedback(side), bar, sharding::ring::ring(run, true, SIZE));
         for (name, part) in [
             ("the playhead", format!("{:?}", (run.session.now(), run.session.hash()))),
@@ -51,7 +51,7 @@ fn look(lab: &mut Lab) -> Vec<(String, String)> {
     }
     // A link lists its sender's changes even outside an incident.
     if !lab.is_comparing() && lab.run(Side::A).incident().start().is_some() {
-        parts.push(("the story".to_owned(), format!("{:?}", lab.story.steps())));
+        parts.push(("the story".to_owned(), format!("{:?}", lab.explain.story.steps())));
     }
     let view = lab.meters_view();
     for meter in view.meters.iter().chain(&view.throughput) {

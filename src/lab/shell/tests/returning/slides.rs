@@ -39,11 +39,14 @@ fn advance(lab: &mut Lab) {
 }
 
 fn look(lab: &mut Lab) -> Vec<String> {
-    let mut parts = vec![format!("{:?}", (lab.follow.followed(), lab.stepper.subject(), lab.is_comparing()))];
+    let mut parts = vec![format!(
+        "{:?}",
+        (lab.explain.follow.followed(), lab.explain.stepper.subject(), lab.is_comparing())
+    )];
     for &side in lab.workspace.runs.sides() {
         lab.maps[side].resize(&lab.workspace, SIZE);
         lab.maps[side].fit(&lab.workspace);
-        let (run, bar) = (lab.run(side), lab.sharding.bar(&lab.workspace, side, SIZE.width));
+        let (run, bar) = (lab.run(side), lab.design.sharding.bar(&lab.workspace, side, SIZE.width));
         parts.push(format!("{:?}", (run.session.now(), run.session.hash(), lab.picture(side))));
         parts.push(format!("{:?}", (lab.band_feedback(side), bar, sharding::ring::ring(run, true, SIZE))));
     }
@@ -59,13 +62,15 @@ fn look(lab: &mut Lab) -> Vec<String> {
 /// Adds the run to the list, and opens the list's link in another lab, at the question.
 fn ask(lab: &mut Lab) -> Lab {
     does(lab, |lab| {
-        lab.present.set_question(&mut lab.workspace.out, None, QUESTION);
-        lab.present.add_open_run(&mut lab.workspace, &lab.guided);
+        lab.teach.present.set_question(&mut lab.workspace.out, None, QUESTION);
+        lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided);
     });
-    let mut slide = open(&format!("#/present/{}", list::write(lab.present.list())));
+    let mut slide = open(&format!("#/present/{}", list::write(lab.teach.present.list())));
     advance(&mut slide);
-    assert_eq!(slide.present.step(), Step::Asked);
-    assert!(!slide.shows_meters() && !slide.follow.is_open() && slide.stepper.subject().is_none());
+    assert_eq!(slide.teach.present.step(), Step::Asked);
+    assert!(
+        !slide.shows_meters() && !slide.explain.follow.is_open() && slide.explain.stepper.subject().is_none()
+    );
     slide
 }
 
@@ -82,7 +87,7 @@ fn assert_reveals(slide: &mut Lab, lab: &mut Lab) {
         assert!(here == there, "{title}\n  lab: {}\nslide: {}", excerpt(here), excerpt(there));
     }
     assert_eq!(here.len(), there.len(), "{title}");
-    assert!(slide.present.shows_question() && slide.present.question() == QUESTION, "{title}");
+    assert!(slide.teach.present.shows_question() && slide.teach.present.question() == QUESTION, "{title}");
     assert_eq!(slide.workspace.out.notices(), [], "{title}");
 }
 
@@ -94,7 +99,7 @@ fn every_example_has_the_same_picture_on_its_slide() {
         wait(&mut lab, 1);
         let mut slide = ask(&mut lab);
         // An example's bookmarks become the slide's stops.
-        if let Some(end) = slide.present.showing().stops.last().map(|stop| stop.at) {
+        if let Some(end) = slide.teach.present.showing().stops.last().map(|stop| stop.at) {
             does(&mut lab, |lab| lab.workspace.seek(Side::A, end));
         }
         assert_reveals(&mut slide, &mut lab);
@@ -109,11 +114,11 @@ fn a_request_through_the_shards_appears_at_every_reveal_and_can_be_closed() {
     let mut slide = ask(&mut lab);
     for _ in 0..2 {
         advance(&mut slide);
-        assert!(slide.follow.route().is_some() && !slide.clock().playing);
+        assert!(slide.explain.follow.route().is_some() && !slide.clock().playing);
         assert_reveals(&mut slide, &mut lab);
-        does(&mut slide, |lab| lab.follow.close(&mut lab.workspace));
-        assert!(!slide.follow.is_open());
-        does(&mut slide, |lab| lab.present.go_back(&mut lab.workspace, &mut lab.guided));
+        does(&mut slide, |lab| lab.explain.follow.close(&mut lab.workspace));
+        assert!(!slide.explain.follow.is_open());
+        does(&mut slide, |lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided));
     }
 }
 
@@ -133,32 +138,34 @@ fn a_request_after_a_fault_appears_at_the_stop_and_survives_editing() {
     while slide.needs_frame() {
         slide.tick(100.0, &mut || true);
     }
-    assert!(slide.follow.trace().is_some());
+    assert!(slide.explain.follow.trace().is_some());
     assert_reveals(&mut slide, &mut lab);
-    let before = lab.present.list().to_vec();
-    does(&mut lab, |lab| lab.present.begin_draft(&mut lab.workspace, &mut lab.guided, Some(0)));
-    does(&mut lab, |lab| lab.present.save_draft(&mut lab.workspace, &lab.guided));
-    assert_eq!(lab.present.list(), before);
+    let before = lab.teach.present.list().to_vec();
+    does(&mut lab, |lab| lab.teach.present.begin_draft(&mut lab.workspace, &mut lab.teach.guided, Some(0)));
+    does(&mut lab, |lab| lab.teach.present.save_draft(&mut lab.workspace, &lab.teach.guided));
+    assert_eq!(lab.teach.present.list(), before);
 }
 
 #[test]
 fn a_run_on_no_list_keeps_its_request_after_a_reload_and_for_students() {
     let mut lab = after_a_partition();
     does(&mut lab, |lab| lab.follow_request(Choice::Latest(ClientId(0))));
-    let followed = lab.follow.operation().expect("the client has sent one");
-    let effects = does(&mut lab, |lab| lab.present.start(&mut lab.workspace));
+    let followed = lab.explain.follow.operation().expect("the client has sent one");
+    let effects = does(&mut lab, |lab| lab.teach.present.start(&mut lab.workspace));
     let stored = effects.iter().find_map(|effect| match effect {
         Effect::Store(STORED_SCREEN, stored) => Some(stored),
         _ => None,
     });
     let mut reloaded = open(&lab.page().route.print());
-    does(&mut reloaded, |lab| lab.present.resume_after_reload(&mut lab.workspace, stored.expect("stored")));
-    lab.present.share_current(&mut lab.workspace);
-    let mut student = open(&lab.present.shared().expect("a link").address[BASE.len()..]);
+    does(&mut reloaded, |lab| {
+        lab.teach.present.resume_after_reload(&mut lab.workspace, stored.expect("stored"))
+    });
+    lab.teach.present.share_current(&mut lab.workspace);
+    let mut student = open(&lab.teach.present.shared().expect("a link").address[BASE.len()..]);
     for lab in [&mut lab, &mut reloaded, &mut student] {
-        assert!(!lab.follow.is_open());
+        assert!(!lab.explain.follow.is_open());
         advance(lab);
-        assert_eq!(lab.follow.operation(), Some(followed));
+        assert_eq!(lab.explain.follow.operation(), Some(followed));
     }
 }
 
@@ -174,9 +181,9 @@ fn a_key_is_watched_from_the_question_on_but_not_in_an_older_list() {
     assert_reveals(&mut slide, &mut lab);
 
     // The view that is open in the lab must not reach the slide either.
-    let older = Slide { suffix: String::new(), ..lab.present.list()[0].clone() };
-    lab.present.remember(&list::write(&[older]));
-    does(&mut lab, |lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided));
+    let older = Slide { suffix: String::new(), ..lab.teach.present.list()[0].clone() };
+    lab.teach.present.remember(&list::write(&[older]));
+    does(&mut lab, |lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided));
     assert!(!lab.run(Side::A).is_watched);
 }
 
@@ -187,10 +194,10 @@ fn a_hot_shard_shows_its_skew_with_the_question_and_its_queue_at_the_reveal() {
     wait(&mut lab, 6);
     does(&mut lab, |lab| lab.run_mut(Side::A).pointed.select_shard(Key(0)));
     let mut slide = ask(&mut lab);
-    let bar = slide.sharding.bar(&slide.workspace, Side::A, SIZE.width).expect("it has ranges");
+    let bar = slide.design.sharding.bar(&slide.workspace, Side::A, SIZE.width).expect("it has ranges");
     let histogram = bar.histogram.expect("the keys are skewed");
     assert!(histogram.groups[0].columns[0].height > 0.0 && histogram.note.is_none());
-    assert!(slide.present.is_detailed(&slide.workspace) && !slide.page().mode.slide.hides_load);
+    assert!(slide.teach.present.is_detailed(&slide.workspace) && !slide.page().mode.slide.hides_load);
     assert_reveals(&mut slide, &mut lab);
     assert!(slide.run(Side::A).load.nodes[0].refused > 0.0);
 }
@@ -203,7 +210,7 @@ fn a_comparison_keeps_both_pictures_and_its_question() {
     does(&mut lab, Lab::pause);
     let mut slide = ask(&mut lab);
     assert_reveals(&mut slide, &mut lab);
-    let Lab { present, workspace, .. } = &slide;
+    let Lab { teach: crate::teach::Teach { present, .. }, workspace, .. } = &slide;
     assert!(present.is_detailed(workspace) && present.caption(workspace).is_some());
     assert_eq!(present.shown_caption(workspace), None);
 }
@@ -238,8 +245,8 @@ fn a_slide_asks_about_the_last_read_and_its_fix_works_until_the_next_press() {
     assert_eq!(answered, [true, true, false]);
     assert_reveals(&mut slide, &mut lab);
     let stale = requests(&slide)[2].outcome;
-    assert_eq!(slide.watch.offer(), Some("Use a session token"));
-    does(&mut slide, |lab| lab.watch.accept_offer(&mut lab.workspace));
+    assert_eq!(slide.explain.watch.offer(), Some("Use a session token"));
+    does(&mut slide, |lab| lab.explain.watch.accept_offer(&mut lab.workspace));
     play_to_response(&mut slide);
     assert!(requests(&slide)[2].outcome.is_success() && requests(&slide)[2].outcome != stale);
     advance(&mut slide);

@@ -76,7 +76,7 @@ impl Tab {
                 Effect::Fetch(_) => {
                     let scenes = packed_scenes(Stage::Cluster);
                     self.does(|lab| {
-                        lab.apply(|lab| lab.guided.receive_scenes(&mut lab.workspace, Some(&scenes)));
+                        lab.apply(|lab| lab.teach.guided.receive_scenes(&mut lab.workspace, Some(&scenes)));
                     });
                 }
                 _ => {}

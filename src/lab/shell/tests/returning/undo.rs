@@ -38,8 +38,8 @@ fn work(lab: &Lab) -> String {
     let assignment = (&workspace.page.mode.assignment, &workspace.page.mode.puzzle_run);
     format!(
         "{runs:?} {branches:?} {:?} {assignment:?} {}",
-        lab.present.list(),
-        lab.assignments.has_submissions()
+        lab.teach.present.list(),
+        lab.teach.assignments.has_submissions()
     )
 }
 
@@ -61,19 +61,19 @@ fn fork(lab: &mut Lab) {
 }
 
 fn add_slide(lab: &mut Lab) {
-    lab.present.add_open_run(&mut lab.workspace, &lab.guided);
+    lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided);
 }
 
 fn remove_slide(lab: &mut Lab) {
-    lab.present.remove(&mut lab.workspace.out, 0);
+    lab.teach.present.remove(&mut lab.workspace.out, 0);
 }
 
 fn remove_goal(lab: &mut Lab) {
-    lab.assignments.change_terms(&mut lab.workspace, &|terms| _ = terms.goals.pop());
+    lab.teach.assignments.change_terms(&mut lab.workspace, &|terms| _ = terms.goals.pop());
 }
 
 fn retime(lab: &mut Lab, change: &Change) {
-    lab.present.retime(&mut lab.workspace, &mut lab.guided, 0, change);
+    lab.teach.present.retime(&mut lab.workspace, &mut lab.teach.guided, 0, change);
 }
 
 fn open_file(lab: &mut Lab) {
@@ -83,7 +83,7 @@ fn open_file(lab: &mut Lab) {
 
 fn add_submission(lab: &mut Lab) {
     let document = Document { name: "ada.txt".to_owned(), text: Ok("no token".to_owned()) };
-    lab.assignments.add_documents(&mut lab.workspace, &[document]);
+    lab.teach.assignments.add_documents(&mut lab.workspace, &[document]);
 }
 
 /// Each list of actions ends with a removal.
@@ -123,21 +123,21 @@ const REMOVALS: [(&str, &[Act]); 16] = [
         &[
             Lab::edit_assignment,
             |lab| lab.switch_mode(Side::A, "raft"),
-            |lab| lab.assignments.start_from_map(&mut lab.workspace),
+            |lab| lab.teach.assignments.start_from_map(&mut lab.workspace),
         ],
     ),
     (
         "submissions",
         &[Lab::edit_assignment, add_submission, |lab| {
-            lab.assignments.clear_submissions(&mut lab.workspace.out);
+            lab.teach.assignments.clear_submissions(&mut lab.workspace.out);
         }],
     ),
     (
         "a puzzle's run",
         &[
             Lab::assign_puzzle,
-            |lab| lab.assignments.set_puzzle_run(&mut lab.workspace, "edited"),
-            |lab| lab.assignments.restart_puzzle(&mut lab.workspace),
+            |lab| lab.teach.assignments.set_puzzle_run(&mut lab.workspace, "edited"),
+            |lab| lab.teach.assignments.restart_puzzle(&mut lab.workspace),
         ],
     ),
 ];
@@ -251,27 +251,27 @@ fn typing_in_one_field_is_one_step() {
     let mut lab = played(50);
     does(&mut lab, add_slide);
     for text in ["W", "Wh", "Who?"] {
-        does(&mut lab, |lab| lab.present.set_title(&mut lab.workspace.out, 0, text));
+        does(&mut lab, |lab| lab.teach.present.set_title(&mut lab.workspace.out, 0, text));
     }
     for text in ["W", "Why?"] {
-        does(&mut lab, |lab| lab.present.set_question(&mut lab.workspace.out, Some(0), text));
+        does(&mut lab, |lab| lab.teach.present.set_question(&mut lab.workspace.out, Some(0), text));
     }
     undo(&mut lab);
-    let Slide { title, question, .. } = &lab.present.list()[0];
+    let Slide { title, question, .. } = &lab.teach.present.list()[0];
     assert_eq!((title.as_str(), question.as_str()), ("Who?", ""));
     undo(&mut lab);
     undo(&mut lab);
-    assert!(lab.present.list().is_empty());
+    assert!(lab.teach.present.list().is_empty());
 }
 
 #[test]
 fn undo_keeps_a_slide_that_another_tab_has_added() {
     let mut lab = played(50);
     does(&mut lab, add_slide);
-    let first = lab.present.list()[0].clone();
+    let first = lab.teach.present.list()[0].clone();
     does(&mut lab, remove_slide);
     let other = Slide { title: "From another tab".to_owned(), ..first.clone() };
-    lab.present.remember(&list::write(std::slice::from_ref(&other)));
+    lab.teach.present.remember(&list::write(std::slice::from_ref(&other)));
     let effects = undo(&mut lab);
     assert!(effects.contains(&Effect::Store(present::STORED, list::write(&[first, other]))));
 }
@@ -282,11 +282,11 @@ fn a_presentation_undoes_only_its_live_changes_and_the_rest_waits() {
     does(&mut lab, add_slide);
     does(&mut lab, crash);
     let own = work(&lab);
-    does(&mut lab, |lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided));
+    does(&mut lab, |lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided));
     does(&mut lab, cut);
     undo(&mut lab);
     assert!(script(&lab).is_empty() && !lab.workspace.can_undo() && offer(&lab).is_none());
-    does(&mut lab, |lab| lab.present.leave(&mut lab.workspace));
+    does(&mut lab, |lab| lab.teach.present.leave(&mut lab.workspace));
     undo(&mut lab);
     assert_eq!(work(&lab), own);
 }

@@ -32,7 +32,7 @@ impl Tab {
     }
 
     fn continues(&mut self) {
-        let work = self.lab.unfinished.offer().expect("there is an offer").clone();
+        let work = self.lab.state.unfinished.offer().expect("there is an offer").clone();
         self.does(|lab| lab.continue_work(&work));
     }
 
@@ -40,7 +40,7 @@ impl Tab {
     pub(super) fn enter_name(&mut self, name: &str) {
         for letter in name.chars() {
             self.does(|lab| {
-                lab.assignments.change_draft(&mut lab.workspace.out, |draft| draft.name.push(letter));
+                lab.teach.assignments.change_draft(&mut lab.workspace.out, |draft| draft.name.push(letter));
             });
         }
     }
@@ -53,14 +53,14 @@ impl Tab {
 /// The students' link of an assignment with these instructions.
 fn assignment(words: &str) -> String {
     let mut lab = page("#/open/assignment");
-    lab.assignments.change_terms(&mut lab.workspace, &|terms| words.clone_into(&mut terms.words));
-    lab.assignments.route(None).print()
+    lab.teach.assignments.change_terms(&mut lab.workspace, &|terms| words.clone_into(&mut terms.words));
+    lab.teach.assignments.route(None).print()
 }
 
 /// The runs that a new tab can continue from this link, the latest first.
 fn attempts(link: &str) -> Vec<Scenario> {
     let tab = Tab::open(link);
-    let runs = tab.lab.unfinished.alternatives().into_iter().map(|work| page(&work.address));
+    let runs = tab.lab.state.unfinished.alternatives().into_iter().map(|work| page(&work.address));
     runs.map(|lab| lab.run(Side::A).session.scenario().clone()).collect()
 }
 
@@ -68,21 +68,22 @@ fn attempts(link: &str) -> Vec<Scenario> {
 fn an_attempt_is_offered_with_its_explanation_and_only_for_its_own_assignment() {
     let link = assignment("First");
     let mut first = Tab::open(&link);
-    assert!(first.lab.unfinished.offer().is_none() && stored(STORED).is_none());
+    assert!(first.lab.state.unfinished.offer().is_none() && stored(STORED).is_none());
     first.crash(0);
     let attempt = first.crash(1);
     first.does(|lab| {
-        lab.assignments
+        lab.teach
+            .assignments
             .change_draft(&mut lab.workspace.out, |draft| draft.explanation = "Two down".to_owned());
     });
-    assert!(Tab::open(&assignment("Second")).lab.unfinished.offer().is_none());
+    assert!(Tab::open(&assignment("Second")).lab.state.unfinished.offer().is_none());
 
     let mut later = Tab::open(&link);
-    assert!(later.lab.assignments.is_at_start(&later.lab.workspace));
+    assert!(later.lab.teach.assignments.is_at_start(&later.lab.workspace));
     later.continues();
     assert_eq!(later.scenario(), attempt);
-    assert_eq!(later.lab.assignments.draft().explanation, "Two down");
-    assert!(later.lab.unfinished.offer().is_none() && later.lab.assignment().is_some());
+    assert_eq!(later.lab.teach.assignments.draft().explanation, "Two down");
+    assert!(later.lab.state.unfinished.offer().is_none() && later.lab.assignment().is_some());
     let continued = later.crash(2);
     assert_eq!(attempts(&link), [continued]);
 }
@@ -96,19 +97,20 @@ fn an_attempt_with_a_name_is_hidden_until_that_name_is_entered() {
         let attempt = ana.crash(0);
         ana.enter_name("Ana");
         ana.does(|lab| {
-            lab.assignments
+            lab.teach
+                .assignments
                 .change_draft(&mut lab.workspace.out, |draft| explanation.clone_into(&mut draft.explanation));
         });
 
         // Another student finds the same run, and has a name that begins with Ana's.
         let mut anabel = Tab::open(&link);
         let sees_nothing = |tab: &Tab| {
-            let unfinished = &tab.lab.unfinished;
+            let unfinished = &tab.lab.state.unfinished;
             unfinished.offer().is_none()
                 && unfinished.alternatives().is_empty()
-                && tab.lab.assignments.draft().explanation.is_empty()
+                && tab.lab.teach.assignments.draft().explanation.is_empty()
         };
-        assert!(sees_nothing(&anabel) && anabel.lab.unfinished.asks_name());
+        assert!(sees_nothing(&anabel) && anabel.lab.state.unfinished.asks_name());
         assert_eq!(anabel.crash(0), attempt);
         anabel.enter_name("Anabel");
         anabel.crash(1);
@@ -116,11 +118,16 @@ fn an_attempt_with_a_name_is_hidden_until_that_name_is_entered() {
 
         let mut later = Tab::open(&link);
         later.enter_name("ana ");
-        assert_eq!(later.lab.unfinished.alternatives().len(), 1);
+        assert_eq!(later.lab.state.unfinished.alternatives().len(), 1);
         later.continues();
-        assert_eq!((later.scenario(), later.lab.assignments.draft()), (attempt, ana.lab.assignments.draft()));
+        assert_eq!(
+            (later.scenario(), later.lab.teach.assignments.draft()),
+            (attempt, ana.lab.teach.assignments.draft())
+        );
         later.crash(2);
-        assert!(later.lab.unfinished.alternatives().is_empty() && !later.lab.unfinished.asks_name());
+        assert!(
+            later.lab.state.unfinished.alternatives().is_empty() && !later.lab.state.unfinished.asks_name()
+        );
     }
 }
 
@@ -133,11 +140,11 @@ fn a_slip_or_a_fresh_start_keeps_the_earlier_attempt() {
     later.continues();
     assert_eq!(later.scenario(), attempt);
     later.does(Lab::start_over);
-    assert!(later.lab.unfinished.offer().is_some());
+    assert!(later.lab.state.unfinished.offer().is_some());
     later.does(|lab| lab.workspace.undo());
-    assert!(later.scenario() == attempt && later.lab.unfinished.offer().is_none());
+    assert!(later.scenario() == attempt && later.lab.state.unfinished.offer().is_none());
     later.does(Lab::start_over);
-    later.does(|lab| lab.unfinished.decline_offer());
+    later.does(|lab| lab.state.unfinished.decline_offer());
     let fresh = later.crash(2);
     assert_eq!(attempts(&link), [fresh, attempt, slip]);
 }
@@ -162,7 +169,7 @@ fn a_submission_never_becomes_the_teachers_attempt() {
     // A short solution is often the same as the teacher's.
     for submission in [student.link(), teacher.link()] {
         let token = Token::new("Mina", &submission).to_string();
-        teacher.does(|lab| lab.assignments.paste(&mut lab.workspace, token.clone()));
+        teacher.does(|lab| lab.teach.assignments.paste(&mut lab.workspace, token.clone()));
         teacher.does(|lab| lab.open_submission(&submission));
         teacher.does(|lab| lab.workspace.page.panel = None);
         teacher.crash(2);
@@ -175,27 +182,28 @@ fn a_submission_never_becomes_the_teachers_attempt() {
 
 #[test]
 fn a_puzzle_is_offered_again_and_starting_over_keeps_it() {
-    let link = page("#/open/puzzle").assignments.route(None).print();
+    let link = page("#/open/puzzle").teach.assignments.route(None).print();
     // The diagram reports any run as a link.
     let mut runs = Tab::without_storage("#/lab");
     let start = runs.link();
     runs.crash(0);
     let edited = runs.link();
-    let report =
-        |tab: &mut Tab, run: &str| tab.does(|lab| lab.assignments.set_puzzle_run(&mut lab.workspace, run));
+    let report = |tab: &mut Tab, run: &str| {
+        tab.does(|lab| lab.teach.assignments.set_puzzle_run(&mut lab.workspace, run))
+    };
 
     let mut first = Tab::open(&link);
     report(&mut first, &start);
     assert_eq!(stored(STORED), None);
     report(&mut first, &edited);
-    first.does(|lab| lab.assignments.open_puzzle_run(&mut lab.workspace, None));
+    first.does(|lab| lab.teach.assignments.open_puzzle_run(&mut lab.workspace, None));
     report(&mut first, &start);
-    assert!(first.lab.unfinished.offer().is_some());
+    assert!(first.lab.state.unfinished.offer().is_some());
 
     let mut later = Tab::open(&link);
     report(&mut later, &start);
     later.continues();
-    assert_eq!(later.lab.assignments.puzzle_run(&later.lab.workspace).0, Some(edited.as_str()));
+    assert_eq!(later.lab.teach.assignments.puzzle_run(&later.lab.workspace).0, Some(edited.as_str()));
 }
 
 #[test]
@@ -204,15 +212,17 @@ fn a_draft_is_offered_for_a_new_assignment_and_is_no_attempt() {
     assert_eq!(stored(STORED), None);
     for words in ["Surv", "Survive"] {
         teacher.does(|lab| {
-            lab.assignments.change_terms(&mut lab.workspace, &|terms| words.clone_into(&mut terms.words));
+            lab.teach
+                .assignments
+                .change_terms(&mut lab.workspace, &|terms| words.clone_into(&mut terms.words));
         });
     }
     let map = teacher.crash(0);
     teacher.does(|lab| lab.workspace.page.panel = None);
-    assert!(attempts(&teacher.lab.assignments.route(None).print()).is_empty());
+    assert!(attempts(&teacher.lab.teach.assignments.route(None).print()).is_empty());
 
     let mut later = Tab::open("#/open/assignment");
-    assert_eq!(later.lab.unfinished.alternatives().len(), 1);
+    assert_eq!(later.lab.state.unfinished.alternatives().len(), 1);
     later.continues();
     assert_eq!(later.lab.assignment(), teacher.lab.assignment());
     assert!(later.lab.page().is_open(Panel::ASSIGNMENT) && later.scenario() == map);
@@ -230,7 +240,7 @@ fn a_changed_run_is_offered_once_and_not_to_the_recipient_of_a_link() {
 
     let (mut second, third) = (Tab::open("#/lab"), Tab::open("#/lab"));
     assert!(second.offers(Offer::ContinueRun) && !third.offers(Offer::ContinueRun));
-    assert_eq!(third.lab.unfinished.runs().len(), 1);
+    assert_eq!(third.lab.state.unfinished.runs().len(), 1);
     second.does(|lab| lab.accept(Offer::ContinueRun));
     assert!(second.scenario() == changed && second.lab.is_comparing());
 }
@@ -242,7 +252,7 @@ fn damaged_storage_is_harmless() {
     STORAGE.with_borrow_mut(|storage| storage.insert(STORED, damaged));
     let mut tab = Tab::open(&link);
     tab.continues();
-    assert!(tab.lab.assignment().is_some() && tab.lab.assignments.is_at_start(&tab.lab.workspace));
+    assert!(tab.lab.assignment().is_some() && tab.lab.teach.assignments.is_at_start(&tab.lab.workspace));
     let attempt = tab.crash(0);
     assert_eq!(attempts(&link)[0], attempt);
 }
@@ -268,12 +278,12 @@ fn leaving_an_assignment_keeps_the_run_and_offers_to_return_even_without_storage
 fn leaving_grading_shows_the_map_and_keeps_the_submissions() {
     let mut tab = Tab::open(&assignment("Class"));
     let token = Token::new("Mina", &tab.link()).to_string();
-    tab.does(|lab| lab.assignments.paste(&mut lab.workspace, token.clone()));
+    tab.does(|lab| lab.teach.assignments.paste(&mut lab.workspace, token.clone()));
     assert_eq!(tab.lab.exit(), Some(Exit::Grading));
     tab.does(Lab::leave);
     assert!(tab.lab.exit().is_none() && !tab.lab.page().panel_height.is_full());
     tab.does(|lab| lab.accept(Offer::ReturnToAssignment));
-    assert!(tab.lab.page().is_open(Panel::GRADING) && tab.lab.assignments.has_submissions());
+    assert!(tab.lab.page().is_open(Panel::GRADING) && tab.lab.teach.assignments.has_submissions());
 }
 
 #[test]
@@ -299,9 +309,9 @@ fn a_deleted_attempt_is_gone_for_all_tabs_until_undo_brings_it_back() {
     let link = assignment("Deleting");
     let [first, second] = [0, 1].map(|node| Tab::open(&link).crash(node));
     let mut tab = Tab::open(&link);
-    let latest = tab.lab.unfinished.offer().expect("there is an offer").clone();
-    tab.does(|lab| lab.unfinished.delete(&mut lab.workspace.out, &latest));
-    assert!(tab.lab.unfinished.offer().is_none() && tab.offers(Offer::Undo));
+    let latest = tab.lab.state.unfinished.offer().expect("there is an offer").clone();
+    tab.does(|lab| lab.state.unfinished.delete(&mut lab.workspace.out, &latest));
+    assert!(tab.lab.state.unfinished.offer().is_none() && tab.offers(Offer::Undo));
     assert_eq!(attempts(&link), std::slice::from_ref(&first));
 
     let third = Tab::open(&link).crash(2);
@@ -315,11 +325,11 @@ fn a_deleted_attempt_is_gone_for_all_tabs_until_undo_brings_it_back() {
 fn a_deleted_run_comes_back_with_undo() {
     Tab::open("#/lab").crash(0);
     let mut tab = Tab::open("#/lab");
-    let run = tab.lab.unfinished.runs()[0].clone();
-    tab.does(|lab| lab.unfinished.delete(&mut lab.workspace.out, &run));
-    assert!(tab.lab.unfinished.runs().is_empty() && !tab.offers(Offer::ContinueRun));
+    let run = tab.lab.state.unfinished.runs()[0].clone();
+    tab.does(|lab| lab.state.unfinished.delete(&mut lab.workspace.out, &run));
+    assert!(tab.lab.state.unfinished.runs().is_empty() && !tab.offers(Offer::ContinueRun));
     tab.does(|lab| lab.workspace.undo());
-    assert_eq!(tab.lab.unfinished.runs(), [&run]);
+    assert_eq!(tab.lab.state.unfinished.runs(), [&run]);
 }
 
 #[test]
@@ -328,7 +338,7 @@ fn full_storage_is_reported_once_for_an_attempt_and_not_for_a_run() {
         tab.crash(node);
         tab.does(|lab| {
             lab.workspace.out.dismiss_all();
-            lab.unfinished.report_not_stored(&mut lab.workspace.out);
+            lab.state.unfinished.report_not_stored(&mut lab.workspace.out);
         });
         tab.lab.workspace.out.notices().iter().any(|notice| notice.text == NOT_STORED)
     };
@@ -361,7 +371,7 @@ fn warns_when_full(lab: &mut Lab, warning: &str, action: impl Fn(&mut Lab)) -> b
 
 #[test]
 fn full_storage_is_reported_for_a_level_but_not_in_a_presentation() {
-    let win = |lab: &mut Lab| lab.guided.record_played(&mut lab.workspace.out, "level.shop".to_owned());
+    let win = |lab: &mut Lab| lab.teach.guided.record_played(&mut lab.workspace.out, "level.shop".to_owned());
     for is_presenting in [false, true] {
         let mut lab = page("#/challenge/shop");
         lab.workspace.page.mode.is_presenting = is_presenting;
@@ -373,8 +383,8 @@ fn full_storage_is_reported_for_a_level_but_not_in_a_presentation() {
 fn full_storage_is_reported_for_submissions_but_not_for_clearing_them() {
     let mut teacher = Tab::without_storage(&assignment("Full"));
     let token = Token::new("Mina", &teacher.link()).to_string();
-    let paste = |lab: &mut Lab| lab.assignments.paste(&mut lab.workspace, token.clone());
+    let paste = |lab: &mut Lab| lab.teach.assignments.paste(&mut lab.workspace, token.clone());
     assert!(warns_when_full(&mut teacher.lab, SUBMISSIONS_NOT_SAVED, paste));
-    let clear = |lab: &mut Lab| lab.assignments.clear_submissions(&mut lab.workspace.out);
+    let clear = |lab: &mut Lab| lab.teach.assignments.clear_submissions(&mut lab.workspace.out);
     assert!(!warns_when_full(&mut teacher.lab, SUBMISSIONS_NOT_SAVED, clear));
 }

@@ -33,26 +33,30 @@ fn link(seed: u64) -> String {
 /// A list of two runs, the first with a question.
 fn prepared() -> Lab {
     let mut lab = page("");
-    say(&mut lab, |lab| lab.present.add_address(&mut lab.workspace.out, Ok(link(11))));
-    say(&mut lab, |lab| lab.present.add_address(&mut lab.workspace.out, Ok(link(12))));
-    say(&mut lab, |lab| lab.present.set_title(&mut lab.workspace.out, 0, "First"));
-    say(&mut lab, |lab| lab.present.set_question(&mut lab.workspace.out, Some(0), "What will happen?"));
+    say(&mut lab, |lab| lab.teach.present.add_address(&mut lab.workspace.out, Ok(link(11))));
+    say(&mut lab, |lab| lab.teach.present.add_address(&mut lab.workspace.out, Ok(link(12))));
+    say(&mut lab, |lab| lab.teach.present.set_title(&mut lab.workspace.out, 0, "First"));
+    say(&mut lab, |lab| lab.teach.present.set_question(&mut lab.workspace.out, Some(0), "What will happen?"));
     lab
 }
 
 /// The index in the list, and how much is revealed.
 fn seen(lab: &Lab) -> (Option<usize>, Step) {
-    assert!(lab.present.on);
-    (lab.present.at, lab.present.step)
+    assert!(lab.teach.present.on);
+    (lab.teach.present.at, lab.teach.present.step)
 }
 
 #[test]
 fn the_remote_goes_through_every_step_and_the_same_way_back() {
     let mut lab = prepared();
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided)));
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided))
+    });
     let mut forward = vec![seen(&lab)];
     for _ in 0..6 {
-        say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
+        say(&mut lab, |lab| {
+            lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+        });
         forward.push(seen(&lab));
     }
     let first = [Step::Hidden, Step::Asked, Step::Revealed].map(|step| (Some(0), step));
@@ -61,89 +65,106 @@ fn the_remote_goes_through_every_step_and_the_same_way_back() {
     assert_eq!(forward[6], all[4], "after the last there is nothing");
     assert_eq!(lab.run(Side::A).session.scenario().seed, 12);
     for expected in all.iter().rev().skip(1) {
-        say(&mut lab, |lab| lab.apply(|lab| lab.present.go_back(&mut lab.workspace, &mut lab.guided)));
+        say(&mut lab, |lab| {
+            lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided))
+        });
         assert_eq!(seen(&lab), *expected);
     }
     assert_eq!(lab.run(Side::A).session.scenario().seed, 11);
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.go_back(&mut lab.workspace, &mut lab.guided)));
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided))
+    });
     assert_eq!(seen(&lab).0, Some(0));
 }
 
 #[test]
 fn another_tab_updates_the_list_unless_it_came_from_a_link() {
     let mut lab = prepared();
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided)));
-    let list = &lab.present.list;
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided))
+    });
+    let list = &lab.teach.present.list;
     let longer = [&list[1..], &list[..1], &list[1..]].concat();
-    lab.present.remember(&list::write(&longer));
+    lab.teach.present.remember(&list::write(&longer));
     assert_eq!(seen(&lab).0, Some(1), "the run on the wall is the same");
-    lab.apply(|lab| lab.present.show_entry(&mut lab.workspace, &mut lab.guided, 2, Step::Hidden));
-    lab.present.remember(&list::write(&longer));
+    lab.apply(|lab| lab.teach.present.show_entry(&mut lab.workspace, &mut lab.teach.guided, 2, Step::Hidden));
+    lab.teach.present.remember(&list::write(&longer));
     assert_eq!(seen(&lab).0, Some(2), "and not its twin");
     let hash = Route::Present(list::write(&longer), 0, Audience::Class).print();
     let mut other = page(&hash);
-    other.present.remember("");
-    assert_eq!(other.present.list.len(), 3);
-    say(&mut other, |lab| lab.present.remove(&mut lab.workspace.out, 0));
-    other.present.remember("");
-    assert!(other.present.list.is_empty());
+    other.teach.present.remember("");
+    assert_eq!(other.teach.present.list.len(), 3);
+    say(&mut other, |lab| lab.teach.present.remove(&mut lab.workspace.out, 0));
+    other.teach.present.remember("");
+    assert!(other.teach.present.list.is_empty());
 }
 
 #[test]
 fn a_listed_comparison_stays_a_comparison_and_plays_when_revealed() {
     let mut lab = prepared();
     lab.start_comparison();
-    say(&mut lab, |lab| lab.present.add_open_run(&mut lab.workspace, &lab.guided));
-    assert!(matches!(list::route(&lab.present.list[2]), Route::Compare(..)));
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided)));
+    say(&mut lab, |lab| lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided));
+    assert!(matches!(list::route(&lab.teach.present.list[2]), Route::Compare(..)));
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided))
+    });
     assert!(!lab.is_comparing(), "the first run of the list is alone");
     for _ in 0..5 {
-        say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
+        say(&mut lab, |lab| {
+            lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+        });
     }
     assert_eq!((seen(&lab), lab.is_comparing()), ((Some(2), Step::Hidden), true));
     assert!(!lab.workspace.clock.playing);
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+    });
     assert_eq!((seen(&lab).1, lab.workspace.clock.playing), (Step::Revealed, true));
 }
 
 #[test]
 fn unblanking_takes_no_step_and_leaving_shows_the_outcome() {
     let mut lab = prepared();
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.start(&mut lab.workspace)));
-    assert!(lab.present.hides());
-    say(&mut lab, |lab| lab.present.set_question(&mut lab.workspace.out, None, "And now?"));
-    say(&mut lab, |lab| lab.present.toggle_black(&mut lab.workspace));
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
+    say(&mut lab, |lab| lab.apply(|lab| lab.teach.present.start(&mut lab.workspace)));
+    assert!(lab.teach.present.hides());
+    say(&mut lab, |lab| lab.teach.present.set_question(&mut lab.workspace.out, None, "And now?"));
+    say(&mut lab, |lab| lab.teach.present.toggle_black(&mut lab.workspace));
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+    });
     assert_eq!(seen(&lab), (None, Step::Hidden));
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+    });
     assert_eq!(seen(&lab), (None, Step::Asked));
-    let effects = say(&mut lab, |lab| lab.apply(|lab| lab.present.stop_presenting(&mut lab.workspace)));
+    let effects = say(&mut lab, |lab| lab.apply(|lab| lab.teach.present.stop_presenting(&mut lab.workspace)));
     assert!(effects.contains(&Effect::Projector(false)));
-    assert!(!lab.present.hides() && !lab.present.preparing);
+    assert!(!lab.teach.present.hides() && !lab.teach.present.preparing);
 }
 
 #[test]
 fn the_list_is_stored_reordered_and_comes_back_from_storage_and_from_a_link() {
     let mut lab = prepared();
-    let effects = say(&mut lab, |lab| lab.present.swap(&mut lab.workspace.out, 0));
+    let effects = say(&mut lab, |lab| lab.teach.present.swap(&mut lab.workspace.out, 0));
     let Some(Effect::Store(STORED, stored)) = effects.first() else { panic!("{effects:?}") };
-    let titles =
-        |lab: &Lab| -> Vec<String> { lab.present.list.iter().map(|entry| entry.title.clone()).collect() };
+    let titles = |lab: &Lab| -> Vec<String> {
+        lab.teach.present.list.iter().map(|entry| entry.title.clone()).collect()
+    };
     assert_eq!(titles(&lab)[1], "First");
     // Nothing happens beyond the end or for an entry that is gone.
-    say(&mut lab, |lab| lab.present.swap(&mut lab.workspace.out, 1));
-    say(&mut lab, |lab| lab.present.set_title(&mut lab.workspace.out, 7, ""));
+    say(&mut lab, |lab| lab.teach.present.swap(&mut lab.workspace.out, 1));
+    say(&mut lab, |lab| lab.teach.present.set_title(&mut lab.workspace.out, 7, ""));
     assert_eq!(titles(&lab)[1], "First");
     let mut other = page("");
-    other.present.remember(stored);
+    other.teach.present.remember(stored);
     assert_eq!(titles(&other), titles(&lab));
-    let third = page(&Route::Present(list::write(&lab.present.list), 0, Audience::Class).print());
+    let third = page(&Route::Present(list::write(&lab.teach.present.list), 0, Audience::Class).print());
     assert_eq!(seen(&third), (Some(0), Step::Hidden));
-    assert_eq!(third.present.list, lab.present.list);
-    say(&mut lab, |lab| lab.present.remove(&mut lab.workspace.out, 0));
-    say(&mut lab, |lab| lab.present.remove(&mut lab.workspace.out, 9));
+    assert_eq!(third.teach.present.list, lab.teach.present.list);
+    say(&mut lab, |lab| lab.teach.present.remove(&mut lab.workspace.out, 0));
+    say(&mut lab, |lab| lab.teach.present.remove(&mut lab.workspace.out, 9));
     assert_eq!(titles(&lab), ["First"]);
-    say(&mut lab, |lab| lab.present.add_address(&mut lab.workspace.out, Ok("nonsense".to_owned())));
+    say(&mut lab, |lab| lab.teach.present.add_address(&mut lab.workspace.out, Ok("nonsense".to_owned())));
     assert!(
         lab.workspace
             .out
@@ -156,15 +177,15 @@ fn the_list_is_stored_reordered_and_comes_back_from_storage_and_from_a_link() {
 #[test]
 fn default_titles_follow_their_slides_and_the_users_titles_stay() {
     let mut lab = prepared();
-    say(&mut lab, |lab| lab.present.add_address(&mut lab.workspace.out, Ok(link(13))));
+    say(&mut lab, |lab| lab.teach.present.add_address(&mut lab.workspace.out, Ok(link(13))));
     let titles = |lab: &Lab| -> Vec<String> {
-        list::read(&lab.present.stored).0.into_iter().map(|slide| slide.title).collect()
+        list::read(&lab.teach.present.stored).0.into_iter().map(|slide| slide.title).collect()
     };
-    say(&mut lab, |lab| lab.present.swap(&mut lab.workspace.out, 0));
+    say(&mut lab, |lab| lab.teach.present.swap(&mut lab.workspace.out, 0));
     assert_eq!(titles(&lab), ["Slide 1", "First", "Slide 3"]);
-    say(&mut lab, |lab| lab.present.remove(&mut lab.workspace.out, 0));
+    say(&mut lab, |lab| lab.teach.present.remove(&mut lab.workspace.out, 0));
     assert_eq!(titles(&lab), ["First", "Slide 2"]);
-    say(&mut lab, |lab| lab.present.set_title(&mut lab.workspace.out, 0, "Slide 7"));
+    say(&mut lab, |lab| lab.teach.present.set_title(&mut lab.workspace.out, 0, "Slide 7"));
     assert_eq!(titles(&lab)[0], "Slide 7", "the user may go on typing");
 }
 
@@ -190,13 +211,13 @@ fn click(lab: &mut Lab, key: fn(&mut Lab)) -> Screen {
     Screen {
         place: seen(lab),
         hash: lab.run(Side::A).session.hash(),
-        is_decided: lab.present.is_decided(&lab.workspace, &lab.guided),
-        table: lab.trade.table(lab.run(Side::A)),
+        is_decided: lab.teach.present.is_decided(&lab.workspace, &lab.teach.guided),
+        table: lab.compare.trade.table(lab.run(Side::A)),
     }
 }
 
 fn start(lab: &mut Lab) {
-    lab.present.start_list(&mut lab.workspace, &mut lab.guided);
+    lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided);
 }
 
 #[test]
@@ -206,11 +227,11 @@ fn the_remote_steps_through_every_lesson_to_each_saved_ending_and_back() {
     for lesson in lessons() {
         let mut lab = page(&lesson);
         let mut seen = vec![click(&mut lab, start)];
-        while !(lab.is_slide_done() && lab.present.next_run().is_none()) {
+        while !(lab.is_slide_done() && lab.teach.present.next_run().is_none()) {
             let screen = click(&mut lab, Lab::advance_slide);
-            assert_eq!(lab.present.caption(&lab.workspace).is_some(), !lab.present.hides());
+            assert_eq!(lab.teach.present.caption(&lab.workspace).is_some(), !lab.teach.present.hides());
             assert_eq!(lab.workspace.out.notices(), []);
-            let designs = lab.present.showing.change.as_ref().filter(|_| screen.is_decided);
+            let designs = lab.teach.present.showing.change.as_ref().filter(|_| screen.is_decided);
             assert_eq!(screen.table.as_ref().map(|table| &table.designs), designs, "{:?}", screen.place);
             if let Some(table) = &screen.table {
                 assert!(!table.is_counting && table.designs[0] != "Before", "{table:?}");
@@ -218,7 +239,7 @@ fn the_remote_steps_through_every_lesson_to_each_saved_ending_and_back() {
             }
             seen.push(screen);
         }
-        assert_eq!(seen.iter().filter(|screen| screen.is_decided).count(), lab.present.list.len());
+        assert_eq!(seen.iter().filter(|screen| screen.is_decided).count(), lab.teach.present.list.len());
         for expected in seen.into_iter().rev().skip(1) {
             assert_eq!(click(&mut lab, Lab::rewind_slide), expected);
         }
@@ -241,8 +262,8 @@ fn a_bounce_gives_nothing_away_and_a_live_cut_is_undone() {
         (0..5).for_each(|_| drop(lab.tick(100.0, &mut || true)));
         assert!(
             lab.clock().playing
-                && lab.present.caption(&lab.workspace).is_none()
-                && !lab.present.is_decided(&lab.workspace, &lab.guided)
+                && lab.teach.present.caption(&lab.workspace).is_none()
+                && !lab.teach.present.is_decided(&lab.workspace, &lab.teach.guided)
         );
         assert_eq!(click(&mut lab, Lab::advance_slide), planned);
     }
@@ -253,48 +274,61 @@ fn a_bounce_gives_nothing_away_and_a_live_cut_is_undone() {
 fn a_lesson_is_appended_to_the_users_list() {
     let mut lab = prepared();
     lab.apply(|lab| lab.open_address(&lessons()[0], None));
-    let linked = lab.present.list.clone();
+    let linked = lab.teach.present.list.clone();
     let mut edited = prepared();
     edited.apply(|edited| edited.open_address(&lessons()[0], None));
-    edited.present.remove(&mut edited.workspace.out, 2);
-    assert_eq!(list::read(&edited.present.stored).0[linked.len() - 1].title, "First");
-    lab.present.keep_linked_list(&mut lab.workspace.out);
-    assert_eq!((lab.present.list[0].title.as_str(), &lab.present.list[2..]), ("First", &linked[..]));
+    edited.teach.present.remove(&mut edited.workspace.out, 2);
+    assert_eq!(list::read(&edited.teach.present.stored).0[linked.len() - 1].title, "First");
+    lab.teach.present.keep_linked_list(&mut lab.workspace.out);
+    assert_eq!(
+        (lab.teach.present.list[0].title.as_str(), &lab.teach.present.list[2..]),
+        ("First", &linked[..])
+    );
 }
 
 #[test]
 #[ignore = "slow"]
 fn a_linked_list_and_the_stored_one_together_never_exceed_the_limit() {
     let mut lab = prepared();
-    let slide = lab.present.list[0].clone();
+    let slide = lab.teach.present.list[0].clone();
     let linked = list::read(lessons()[0].split_once("#/present/").expect("it is a list").1).0.len();
-    while lab.present.list.len() + linked < list::RUNS {
-        lab.present.add_slide(&mut lab.workspace.out, Ok(slide.clone()));
+    while lab.teach.present.list.len() + linked < list::RUNS {
+        lab.teach.present.add_slide(&mut lab.workspace.out, Ok(slide.clone()));
     }
-    let stored = lab.present.stored.clone();
+    let stored = lab.teach.present.stored.clone();
     lab.apply(|lab| lab.open_address(&lessons()[0], None));
-    lab.present.add_slide(&mut lab.workspace.out, Ok(slide));
-    assert_eq!(lab.present.stored, stored, "a reload would drop the last entry of a longer list");
+    lab.teach.present.add_slide(&mut lab.workspace.out, Ok(slide));
+    assert_eq!(lab.teach.present.stored, stored, "a reload would drop the last entry of a longer list");
     assert_eq!(lab.workspace.out.notices().last().map(|notice| notice.tone), Some(Tone::Bad));
 }
 
 #[test]
 fn a_run_has_its_own_speed_and_hides_what_was_chosen() {
     let mut lab = prepared();
-    lab.present.change_entry(&mut lab.workspace.out, 0, |slide| {
+    lab.teach.present.change_entry(&mut lab.workspace.out, 0, |slide| {
         (slide.hidden, slide.speed) = (Hidden::Run, Some(SPEEDS[3]));
     });
-    lab.present.change_entry(&mut lab.workspace.out, 1, |slide| {
+    lab.teach.present.change_entry(&mut lab.workspace.out, 1, |slide| {
         (slide.hidden, slide.question) = (Hidden::Nothing, "Look".to_owned());
     });
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided)));
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
-    assert!(lab.present.hides_run() && !lab.present.shows_outcome());
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
-    assert_eq!((lab.present.hides_run(), lab.workspace.clock.speed), (false, 3));
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
-    assert_eq!((seen(&lab), lab.present.shows_outcome()), ((Some(1), Step::Asked), true));
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.go_back(&mut lab.workspace, &mut lab.guided)));
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided))
+    });
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+    });
+    assert!(lab.teach.present.hides_run() && !lab.teach.present.shows_outcome());
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+    });
+    assert_eq!((lab.teach.present.hides_run(), lab.workspace.clock.speed), (false, 3));
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+    });
+    assert_eq!((seen(&lab), lab.teach.present.shows_outcome()), ((Some(1), Step::Asked), true));
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided))
+    });
     assert_eq!(seen(&lab), (Some(0), Step::Revealed));
 }
 
@@ -313,45 +347,63 @@ fn the_remote_steps_through_scenes_and_terms_to_the_next_entry() {
     let (scenes, offers) = shelves();
     assert!(offers.iter().all(|offer| offer.slide().is_some()));
     let mut lab = page("");
-    lab.apply(|lab| lab.guided.receive_scenes(&mut lab.workspace, Some(&scenes)));
+    lab.apply(|lab| lab.teach.guided.receive_scenes(&mut lab.workspace, Some(&scenes)));
     let is_wanted = |offer: &&Offer| {
         offer.shelf == Shelf::GuidedRuns || matches!(&*offer.address, "#/scene/news" | "#/term/term")
     };
     let mut wanted: Vec<&Offer> = offers.iter().filter(is_wanted).collect();
     wanted.put_in_order_by_key(|offer| offer.shelf as usize);
-    wanted
-        .iter()
-        .for_each(|offer| lab.present.add_slide(&mut lab.workspace.out, Ok(offer.slide().expect("whole"))));
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided)));
+    wanted.iter().for_each(|offer| {
+        lab.teach.present.add_slide(&mut lab.workspace.out, Ok(offer.slide().expect("whole")))
+    });
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided))
+    });
     let mut passed = Vec::new();
-    while !(lab.present.is_decided(&lab.workspace, &lab.guided) && lab.present.next_run().is_none()) {
-        assert!(passed.len() < 2_000, "stuck in {:?}", lab.present.entry());
-        say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
-        if lab.present.showing.scene_keys.len() == 3 {
-            lab.present.set_scene_finished(true);
+    while !(lab.teach.present.is_decided(&lab.workspace, &lab.teach.guided)
+        && lab.teach.present.next_run().is_none())
+    {
+        assert!(passed.len() < 2_000, "stuck in {:?}", lab.teach.present.entry());
+        say(&mut lab, |lab| {
+            lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+        });
+        if lab.teach.present.showing.scene_keys.len() == 3 {
+            lab.teach.present.set_scene_finished(true);
         }
         (0..8).for_each(|_| drop(lab.tick(100.0, &mut || true)));
-        assert_eq!((lab.present.on, lab.workspace.out.notices()), (true, &[][..]));
-        passed.extend(lab.present.at);
+        assert_eq!((lab.teach.present.on, lab.workspace.out.notices()), (true, &[][..]));
+        passed.extend(lab.teach.present.at);
     }
     passed.dedup();
-    assert_eq!(passed.len(), lab.present.list.len());
-    assert!(lab.present.caption(&lab.workspace).is_some_and(|caption| caption.starts_with("n1 and n3 both")));
+    assert_eq!(passed.len(), lab.teach.present.list.len());
+    assert!(
+        lab.teach
+            .present
+            .caption(&lab.workspace)
+            .is_some_and(|caption| caption.starts_with("n1 and n3 both"))
+    );
 
-    lab.apply(|lab| lab.present.show_entry(&mut lab.workspace, &mut lab.guided, 1, Step::Hidden));
+    lab.apply(|lab| lab.teach.present.show_entry(&mut lab.workspace, &mut lab.teach.guided, 1, Step::Hidden));
     let begun = lab.workspace.scene.clone();
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+    });
     assert_ne!(lab.workspace.scene, begun);
-    let mut reloaded = page(&Route::Present(list::write(&lab.present.list), 1, Audience::Class).print());
-    reloaded.apply(|reloaded| reloaded.guided.receive_scenes(&mut reloaded.workspace, Some(&scenes)));
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.go_back(&mut lab.workspace, &mut lab.guided)));
+    let mut reloaded =
+        page(&Route::Present(list::write(&lab.teach.present.list), 1, Audience::Class).print());
+    reloaded.apply(|reloaded| reloaded.teach.guided.receive_scenes(&mut reloaded.workspace, Some(&scenes)));
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided))
+    });
     for lab in [&lab, &reloaded] {
         assert_eq!((seen(lab), &lab.workspace.scene), ((Some(1), Step::Hidden), &begun));
     }
-    say(&mut lab, |lab| lab.apply(|lab| lab.present.go_back(&mut lab.workspace, &mut lab.guided)));
-    assert!(matches!(lab.present.kind(), Kind::Scene(_)) && lab.workspace.page.route.is_lab());
-    lab.apply(|lab| lab.present.on_scene_loaded(&mut lab.workspace, &mut lab.guided));
-    assert_eq!(lab.present.showing.scene_keys, ["End"]);
+    say(&mut lab, |lab| {
+        lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided))
+    });
+    assert!(matches!(lab.teach.present.kind(), Kind::Scene(_)) && lab.workspace.page.route.is_lab());
+    lab.apply(|lab| lab.teach.present.on_scene_loaded(&mut lab.workspace, &mut lab.teach.guided));
+    assert_eq!(lab.teach.present.showing.scene_keys, ["End"]);
 }
 
 #[test]
@@ -361,8 +413,8 @@ fn a_scene_that_has_left_the_lab_opens_on_its_page() {
     let scenes = netsplit_scenes::scene::pack::for_lab(&book.expect("the book"));
     // Returns whether the browser is told to leave the lab.
     let load = |lab: &mut Lab| {
-        lab.guided.receive_scenes(&mut lab.workspace, Some(&scenes));
-        lab.present.on_scene_loaded(&mut lab.workspace, &mut lab.guided);
+        lab.teach.guided.receive_scenes(&mut lab.workspace, Some(&scenes));
+        lab.teach.present.on_scene_loaded(&mut lab.workspace, &mut lab.teach.guided);
         lab.tick(0.0, &mut || true).iter().any(|effect| matches!(effect, Effect::OpenScenePage(_)))
     };
     assert!(load(&mut page("#/chapter/1/batching")));
@@ -372,9 +424,9 @@ fn a_scene_that_has_left_the_lab_opens_on_its_page() {
         .map(|code| list::entry(code, String::new(), String::new()).expect(code));
     let mut lab = page(&Route::Present(list::write(&slides), 0, Audience::Class).print());
     assert!(!load(&mut lab));
-    assert_eq!(lab.present.kind(), Kind::Scene("the-card"));
-    lab.apply(|lab| lab.present.show_entry(&mut lab.workspace, &mut lab.guided, 1, Step::Hidden));
-    assert_eq!(lab.present.kind(), Kind::Scene("big-or-many"));
+    assert_eq!(lab.teach.present.kind(), Kind::Scene("the-card"));
+    lab.apply(|lab| lab.teach.present.show_entry(&mut lab.workspace, &mut lab.teach.guided, 1, Step::Hidden));
+    assert_eq!(lab.teach.present.kind(), Kind::Scene("big-or-many"));
 }
 
 #[test]
@@ -388,61 +440,63 @@ fn going_back_into_a_guided_scene_leads_to_its_end_and_then_through_its_steps() 
             list::entry(&link(11), String::new(), String::new()).expect("a run"),
         ];
         let mut lab = page(&Route::Present(list::write(&slides), 1, Audience::Class).print());
-        let back = |lab: &mut Lab| lab.present.go_back(&mut lab.workspace, &mut lab.guided);
+        let back = |lab: &mut Lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided);
         say(&mut lab, back);
         say(&mut lab, |lab| {
-            lab.guided.receive_scenes(&mut lab.workspace, Some(&scenes));
-            lab.present.on_scene_loaded(&mut lab.workspace, &mut lab.guided);
+            lab.teach.guided.receive_scenes(&mut lab.workspace, Some(&scenes));
+            lab.teach.present.on_scene_loaded(&mut lab.workspace, &mut lab.teach.guided);
         });
-        assert!(lab.present.is_decided(&lab.workspace, &lab.guided), "{}", offer.address);
+        assert!(lab.teach.present.is_decided(&lab.workspace, &lab.teach.guided), "{}", offer.address);
         say(&mut lab, back);
-        assert!(!lab.present.is_decided(&lab.workspace, &lab.guided), "{}", offer.address);
+        assert!(!lab.teach.present.is_decided(&lab.workspace, &lab.teach.guided), "{}", offer.address);
         assert_eq!(seen(&lab), (Some(0), Step::Revealed), "{}", offer.address);
     }
 }
 
 #[test]
 fn a_link_opens_on_its_slide_and_leaving_offers_the_list_without_storing_it() {
-    let slides = list::write(&prepared().present.list);
+    let slides = list::write(&prepared().teach.present.list);
     let mut lab = page("");
-    lab.present.remember("scene.news~Mine~");
+    lab.teach.present.remember("scene.news~Mine~");
     let mut effects = say(&mut lab, |lab| lab.open_address(&format!("#/present/{slides}/9"), None));
     assert_eq!((seen(&lab), lab.run(Side::A).session.scenario().seed), ((Some(1), Step::Hidden), 12));
     assert!(effects.contains(&Effect::ReplaceAddress(format!("#/present/{slides}/2"))));
     assert!(!effects.iter().any(|effect| matches!(effect, Effect::Address(_))), "Back would stay here");
-    effects.extend(say(&mut lab, |lab| lab.present.leave(&mut lab.workspace)));
-    assert!(lab.present.preparing && lab.present.is_from_link && lab.present.list.len() == 2);
+    effects.extend(say(&mut lab, |lab| lab.teach.present.leave(&mut lab.workspace)));
+    assert!(
+        lab.teach.present.preparing && lab.teach.present.is_from_link && lab.teach.present.list.len() == 2
+    );
     assert!(!effects.iter().any(|effect| matches!(effect, Effect::Store(STORED, _))));
 
-    say(&mut lab, |lab| lab.present.resume_list(&mut lab.workspace, &mut lab.guided));
+    say(&mut lab, |lab| lab.teach.present.resume_list(&mut lab.workspace, &mut lab.teach.guided));
     assert_eq!(seen(&lab), (Some(1), Step::Hidden));
 
     let mut reloaded = page(&format!("#/present/{slides}"));
-    reloaded.present.remember(&slides);
-    assert!(!reloaded.present.is_from_link, "the user's own list stays their own");
+    reloaded.teach.present.remember(&slides);
+    assert!(!reloaded.teach.present.is_from_link, "the user's own list stays their own");
     say(&mut reloaded, |lab| lab.open_address("#/lab", None));
-    assert!(!reloaded.present.on);
+    assert!(!reloaded.teach.present.on);
 }
 
 #[test]
 fn a_shared_slide_opens_at_its_question_with_the_results_hidden() {
     let mut listed = prepared();
-    listed.present.share_entry(&listed.workspace, 0);
+    listed.teach.present.share_entry(&listed.workspace, 0);
     let mut unlisted = page("");
     say(&mut unlisted, |lab| {
-        lab.present.start(&mut lab.workspace);
-        lab.present.set_question(&mut lab.workspace.out, None, "What will happen?");
+        lab.teach.present.start(&mut lab.workspace);
+        lab.teach.present.set_question(&mut lab.workspace.out, None, "What will happen?");
         lab.workspace.seek(Side::A, Time(900_000_000));
-        lab.present.share_current(&mut lab.workspace);
+        lab.teach.present.share_current(&mut lab.workspace);
     });
     for (lab, start) in [(listed, Time(300_000_000)), (unlisted, Time::ZERO)] {
-        let address = &lab.present.shared().expect("a link").address;
+        let address = &lab.teach.present.shared().expect("a link").address;
         let student = page(&address[address.find('#').expect("a fragment")..]);
         assert_eq!(
-            (seen(&student), student.present.question()),
+            (seen(&student), student.teach.present.question()),
             ((Some(0), Step::Asked), "What will happen?")
         );
-        assert_eq!((student.present.list.len(), student.present.showing.begins), (1, start));
+        assert_eq!((student.teach.present.list.len(), student.teach.present.showing.begins), (1, start));
         assert!(!student.shows_meters());
     }
 }
@@ -450,21 +504,23 @@ fn a_shared_slide_opens_at_its_question_with_the_results_hidden() {
 #[test]
 fn a_run_that_is_changed_in_the_lab_keeps_its_slide() {
     let mut lab = prepared();
-    say(&mut lab, |lab| lab.present.retime(&mut lab.workspace, &mut lab.guided, 0, &Change::AddStop));
-    let before = lab.present.list[0].clone();
+    say(&mut lab, |lab| {
+        lab.teach.present.retime(&mut lab.workspace, &mut lab.teach.guided, 0, &Change::AddStop)
+    });
+    let before = lab.teach.present.list[0].clone();
     let timing = |slide: &Slide| Timing::of(&slide.code).expect("a run");
     assert_eq!(
         lab.run(Side::A).session.seek_target(),
         timing(&before).stops()[0].at,
         "the map shows the stop"
     );
-    say(&mut lab, |lab| lab.present.begin_draft(&mut lab.workspace, &mut lab.guided, Some(0)));
+    say(&mut lab, |lab| lab.teach.present.begin_draft(&mut lab.workspace, &mut lab.teach.guided, Some(0)));
     say(&mut lab, |lab| lab.workspace.seek(Side::A, Time(350_000_000)));
     say(&mut lab, |lab| _ = lab.act(Action::Crash(netsplit_sim::ids::NodeId(0))));
     // Another tab reorders the list meanwhile.
-    lab.present.remember(&list::write(&[lab.present.list[1].clone(), before.clone()]));
-    say(&mut lab, |lab| lab.present.save_draft(&mut lab.workspace, &lab.guided));
-    let after = &list::read(&lab.present.stored).0[1];
+    lab.teach.present.remember(&list::write(&[lab.teach.present.list[1].clone(), before.clone()]));
+    say(&mut lab, |lab| lab.teach.present.save_draft(&mut lab.workspace, &lab.teach.guided));
+    let after = &list::read(&lab.teach.present.stored).0[1];
     assert_eq!(Slide { code: before.code.clone(), ..after.clone() }, before);
     let (before, after) = (timing(&before), timing(after));
     assert_eq!((after.start(), after.stops(), after.faults().len()), (before.start(), before.stops(), 1));
@@ -474,9 +530,11 @@ fn a_run_that_is_changed_in_the_lab_keeps_its_slide() {
 #[ignore = "slow"]
 fn a_node_starts_an_election_when_its_displayed_timer_expires() {
     let mut lab = page(lessons().iter().find(|lesson| lesson.contains("~votes~")).expect("a lesson has one"));
-    lab.apply(|lab| lab.present.start(&mut lab.workspace));
-    let at = lab.present.list.iter().position(|slide| slide.view == View::Votes).expect("there");
-    lab.apply(|lab| lab.present.show_entry(&mut lab.workspace, &mut lab.guided, at, Step::Hidden));
+    lab.apply(|lab| lab.teach.present.start(&mut lab.workspace));
+    let at = lab.teach.present.list.iter().position(|slide| slide.view == View::Votes).expect("there");
+    lab.apply(|lab| {
+        lab.teach.present.show_entry(&mut lab.workspace, &mut lab.teach.guided, at, Step::Hidden)
+    });
     let timers = elections(lab.run(Side::A)).rows.into_iter().enumerate();
     let (left, first) =
         timers.filter_map(|(node, row)| Some((row.election?.timer?.left, node))).min().expect("one runs");
@@ -494,13 +552,13 @@ fn a_node_starts_an_election_when_its_displayed_timer_expires() {
 #[test]
 fn a_question_typed_while_presenting_is_listed_with_its_run() {
     let mut lab = Lab::new("", "#/lab", &crate::Preferences::default());
-    lab.apply(|lab| lab.present.start(&mut lab.workspace));
-    lab.present.set_question(&mut lab.workspace.out, None, "Who can write?");
-    lab.apply(|lab| lab.present.stop_presenting(&mut lab.workspace));
-    lab.present.add_open_run(&mut lab.workspace, &lab.guided);
-    lab.present.add_open_run(&mut lab.workspace, &lab.guided);
+    lab.apply(|lab| lab.teach.present.start(&mut lab.workspace));
+    lab.teach.present.set_question(&mut lab.workspace.out, None, "Who can write?");
+    lab.apply(|lab| lab.teach.present.stop_presenting(&mut lab.workspace));
+    lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided);
+    lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided);
     assert_eq!(
-        lab.present.list.iter().map(|entry| &*entry.question).collect::<Vec<_>>(),
+        lab.teach.present.list.iter().map(|entry| &*entry.question).collect::<Vec<_>>(),
         ["Who can write?", ""]
     );
 }

@@ -28,13 +28,13 @@ fn questions() -> impl Iterator<Item = &'static Question> {
 /// The lab at the moment of the question.
 fn asking(question: &Question) -> Lab {
     let mut lab = page(&format!("#/present/{}", list::write(std::slice::from_ref(&question.slide))));
-    lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided));
+    lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided));
     settle(&mut lab);
     lab
 }
 
 fn go_to_last_stop(lab: &mut Lab) {
-    let end = lab.present.showing().stops.last().expect("a question has a stop").at;
+    let end = lab.teach.present.showing().stops.last().expect("a question has a stop").at;
     lab.apply(|lab| {
         lab.workspace.seek(Side::A, end);
         lab.workspace.synchronize(Side::A);
@@ -47,17 +47,17 @@ fn go_to_last_stop(lab: &mut Lab) {
 fn every_question_states_its_setting_and_its_reveal_shows_before_and_after() {
     for question in questions() {
         let (mut lab, title) = (asking(question), &question.slide.title);
-        assert_eq!(lab.present.opening().map(|mark| &mark.caption), Some(&question.given), "{title}");
-        let (asked, hash) = (lab.present.asked_at(), lab.run(Side::A).session.hash());
+        assert_eq!(lab.teach.present.opening().map(|mark| &mark.caption), Some(&question.given), "{title}");
+        let (asked, hash) = (lab.teach.present.asked_at(), lab.run(Side::A).session.hash());
         let mut diagram = SlideDiagram::default();
-        let axis = diagram.update(&lab.present, lab.run(Side::A)).map(|(_, view)| view.to);
+        let axis = diagram.update(&lab.teach.present, lab.run(Side::A)).map(|(_, view)| view.to);
         go_to_last_stop(&mut lab);
         let run = lab.run(Side::A);
         // Pre-vote adds a role that no lesson explains.
         assert!(run.parameter(NodeId(0), "prevote").is_none_or(|is_on| is_on == 0), "{title}");
         match question.slide.view {
             View::Cluster | View::Logs | View::Keys | View::Votes => {
-                let before = lab.present.run_at_question(run).expect("it is the same scenario");
+                let before = lab.teach.present.run_at_question(run).expect("it is the same scenario");
                 assert!(before.session.hash() == hash && run.session.hash() != hash, "{title}");
             }
             View::Meters => {
@@ -66,7 +66,7 @@ fn every_question_states_its_setting_and_its_reveal_shows_before_and_after() {
                 assert!(meters.moment.is_some_and(|(x, _)| x > 10.0), "{title}");
             }
             View::Diagram | View::Lamport | View::Vectors => {
-                let (recording, view) = diagram.update(&lab.present, run).expect("it has a window");
+                let (recording, view) = diagram.update(&lab.teach.present, run).expect("it has a window");
                 assert_eq!(Some(view.to), axis, "{title}");
                 let overlay = Overlay { moment: Some((asked, "Question".to_owned())), ..Overlay::default() };
                 let picture = draw(recording, &view, &overlay, Canvas::SLIDE);
@@ -89,7 +89,7 @@ fn every_question_states_its_setting_and_its_reveal_shows_before_and_after() {
 #[test]
 #[ignore = "slow"]
 fn a_slide_without_an_opening_caption_names_its_cluster_unless_it_hides_the_run() {
-    let headline = |lab: &Lab| lab.present.headline(&lab.workspace);
+    let headline = |lab: &Lab| lab.teach.present.headline(&lab.workspace);
     let mut question = questions().next().expect("there is one").clone();
     assert_eq!(headline(&asking(&question)), None);
     let code = page("").run(Side::A).session.link().expect("short");

@@ -43,9 +43,9 @@ fn walk(lab: &mut Lab) -> Vec<String> {
     let mut headlines = Vec::new();
     loop {
         wait_for_steps(lab);
-        let (sequence, index) = lab.stepper.current().expect("it is open");
+        let (sequence, index) = lab.explain.stepper.current().expect("it is open");
         headlines.push(plain(&format!("{} {}", sequence.stops[index].lead.clone(), lab.step_reason())));
-        if !lab.apply(|lab| lab.stepper.go(&mut lab.workspace, true)) {
+        if !lab.apply(|lab| lab.explain.stepper.go(&mut lab.workspace, true)) {
             return headlines;
         }
     }
@@ -53,7 +53,7 @@ fn walk(lab: &mut Lab) -> Vec<String> {
 
 fn why(lab: &mut Lab) -> Vec<String> {
     let subject = lab.status(Side::A).unwrap().why;
-    lab.apply(|lab| lab.stepper.open_at(&mut lab.workspace, Side::A, subject, Start::First));
+    lab.apply(|lab| lab.explain.stepper.open_at(&mut lab.workspace, Side::A, subject, Start::First));
     walk(lab)
 }
 
@@ -110,7 +110,7 @@ fn next_goes_through_the_folded_part_of_a_long_list() {
     }
     lab.apply(|lab| lab.open_steps(Start::First));
     wait_for_steps(&mut lab);
-    assert!(lab.stepper.current().unwrap().0.stops.iter().any(|stop| stop.is_folded));
+    assert!(lab.explain.stepper.current().unwrap().0.stops.iter().any(|stop| stop.is_folded));
     assert_in_order(&walk(&mut lab), &["crashed", "was elected", "restarted"].repeat(4));
 }
 
@@ -120,7 +120,7 @@ fn an_older_link_opens_at_its_moment_on_the_nearest_step() {
     let moment = open(&format!("#/lab/{code}")).run(Side::A).session.now();
     for number in [9, 1] {
         let mut lab = open(&format!("#/lab/{code}?why=unserved-588&step={number},28575294868"));
-        assert_eq!((lab.run(Side::A).session.now(), lab.stepper.current().unwrap().1), (moment, 0));
+        assert_eq!((lab.run(Side::A).session.now(), lab.explain.stepper.current().unwrap().1), (moment, 0));
         let headlines = walk(&mut lab);
         assert_in_order(
             &headlines,
@@ -135,7 +135,7 @@ fn a_link_to_a_write_that_was_never_overwritten_opens_at_its_moment_without_the_
     let code = "3.PX2bBom9hMe8AT7QDr3ASuaj_CVD6oTNVYu9b1XID6aetDRU5xX1t7nIlvwfx7vT-FNfGIZBgc85kuxqcmlj";
     let moment = open(&format!("#/lab/{code}")).run(Side::A).session.now();
     let mut lab = open(&format!("#/lab/{code}?why=overwritten-588&step=3,33499450000"));
-    assert_eq!((lab.run(Side::A).session.now(), lab.stepper.is_open()), (moment, false));
+    assert_eq!((lab.run(Side::A).session.now(), lab.explain.stepper.is_open()), (moment, false));
     play_to(&mut lab, Time(33_499_450_000));
     assert!(lab.run_mut(Side::A).session.lost_writes().overwritten.is_empty());
     assert!(matches!(lab.status(Side::A).unwrap().why, Some(Subject::Unserved(_))));
@@ -182,6 +182,6 @@ fn a_stroke_is_one_step_even_if_it_repeats_earlier_cuts() {
         ],
     );
     let steps: Vec<String> =
-        lab.story.steps().iter().filter(|step| step.is_fault).map(|step| plain(&step.text)).collect();
+        lab.explain.story.steps().iter().filter(|step| step.is_fault).map(|step| plain(&step.text)).collect();
     assert!(steps.len() == 3 && steps[1].starts_with("A partition separated 3 nodes from "), "{steps:?}");
 }

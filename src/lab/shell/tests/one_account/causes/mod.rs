@@ -93,14 +93,14 @@ impl Tally {
 
     fn check_why(&mut self, lab: &mut Lab, log: &[String]) {
         let why = lab.status(Side::A).and_then(|status| status.why);
-        lab.apply(|lab| lab.stepper.open_at(&mut lab.workspace, Side::A, why, Start::First));
+        lab.apply(|lab| lab.explain.stepper.open_at(&mut lab.workspace, Side::A, why, Start::First));
         settle(lab);
         lab.tick(16.0, &mut || true);
         settle(lab);
         for (rule, finding, shown) in steps::check(lab) {
             self.record(rule, finding, &shown, log);
         }
-        lab.apply(|lab| lab.stepper.close(&mut lab.workspace));
+        lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
         settle(lab);
     }
 

@@ -132,7 +132,7 @@ fn required(run: &Run, first: Time) -> Vec<Time> {
 
 /// Each finding with its rule, and the step that it is about.
 pub(super) fn check(lab: &mut Lab) -> Vec<(&'static str, Finding, String)> {
-    let Some((sequence, opened_at)) = lab.stepper.current() else { return Vec::new() };
+    let Some((sequence, opened_at)) = lab.explain.stepper.current() else { return Vec::new() };
     let (stops, mut findings) = (sequence.stops.clone(), Vec::new());
     let list: String = stops
         .iter()
@@ -141,7 +141,7 @@ pub(super) fn check(lab: &mut Lab) -> Vec<(&'static str, Finding, String)> {
     let mut visited = Vec::new();
     loop {
         settle(lab);
-        let stop = &stops[lab.stepper.current().expect("it stays open").1];
+        let stop = &stops[lab.explain.stepper.current().expect("it stays open").1];
         let text = plain(&format!("{} {}", stop.lead, lab.step_reason())).replace('\u{a0}', " ");
         let run = lab.run(Side::A);
         visited.push(run.session.now());
@@ -161,11 +161,11 @@ pub(super) fn check(lab: &mut Lab) -> Vec<(&'static str, Finding, String)> {
             };
             findings.push((kind, finding, list.clone()));
         }
-        if !lab.apply(|lab| lab.stepper.go(&mut lab.workspace, true)) {
+        if !lab.apply(|lab| lab.explain.stepper.go(&mut lab.workspace, true)) {
             break;
         }
     }
-    let (subject, end) = (lab.stepper.subject(), lab.stepper.end());
+    let (subject, end) = (lab.explain.stepper.subject(), lab.explain.stepper.end());
     lab.run_mut(Side::A).seek(end, u64::MAX);
     lab.apply(|lab| lab.workspace.refresh(Side::A));
     let run = lab.run(Side::A);
@@ -179,7 +179,7 @@ pub(super) fn check(lab: &mut Lab) -> Vec<(&'static str, Finding, String)> {
     };
     findings.push((NEXT, finding, list));
     if let Some((subject, answer)) =
-        subject.zip(lab.stepper.current().and_then(|(sequence, _)| sequence.answer.as_ref()))
+        subject.zip(lab.explain.stepper.current().and_then(|(sequence, _)| sequence.answer.as_ref()))
     {
         let bars: Vec<&str> = answer.explanation.bars.iter().map(|bar| bar.text.as_str()).collect();
         let shown = format!("  {}: {} {bars:?}", answer.explanation.title, answer.explanation.says);

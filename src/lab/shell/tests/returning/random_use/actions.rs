@@ -58,7 +58,9 @@ pub(crate) const CHANGES: &[(&str, u64, Act)] = &[
     ("compare", 2, |tab, _| simply(tab, Lab::start_comparison)),
     ("fork", 1, |tab, _| simply(tab, |lab| branches::fork(&mut lab.workspace, Side::A))),
     ("bookmark", 2, add_bookmark),
-    ("add a slide", 2, |tab, _| simply(tab, |lab| lab.present.add_open_run(&mut lab.workspace, &lab.guided))),
+    ("add a slide", 2, |tab, _| {
+        simply(tab, |lab| lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided))
+    }),
     ("add a goal", 1, |tab, _| simply(tab, add_goal)),
     (BACK, 2, go_back),
     (RELOAD, 1, reload),
@@ -71,7 +73,7 @@ pub(super) const REMOVALS: &[(&str, u64, Act)] = &[
     ("drop later changes", 3, drop_later_changes),
     ("end the comparison", 1, end_comparison),
     ("open its own link", 1, open_own_link),
-    ("remove a slide", 2, |tab, _| simply(tab, |lab| lab.present.remove(&mut lab.workspace.out, 0))),
+    ("remove a slide", 2, |tab, _| simply(tab, |lab| lab.teach.present.remove(&mut lab.workspace.out, 0))),
     ("remove a goal", 2, |tab, _| simply(tab, remove_goal)),
     ("remove a bookmark", 2, |tab, _| simply(tab, remove_bookmark)),
     ("remove a branch", 2, |tab, _| simply(tab, remove_branch)),
@@ -178,7 +180,7 @@ fn change_setting(tab: &mut Tab, random: &mut Random) -> String {
 
 fn change_load(tab: &mut Tab, random: &mut Random) -> String {
     let position = random.below(4).to_string();
-    tab.does(|lab| lab.load_controls.release(&mut lab.workspace, Side::A, &position));
+    tab.does(|lab| lab.design.load_controls.release(&mut lab.workspace, Side::A, &position));
     position
 }
 
@@ -217,13 +219,13 @@ fn add_goal(lab: &mut Lab) {
     let goal =
         Goal { says: "Be fast".to_owned(), trial: Trial::Calm, condition: "write.p50_ms < 9".to_owned() };
     if lab.assignment().is_some() {
-        lab.assignments.add_goal(&mut lab.workspace, &goal);
+        lab.teach.assignments.add_goal(&mut lab.workspace, &goal);
     }
 }
 
 fn remove_goal(lab: &mut Lab) {
     if lab.assignment().is_some() {
-        lab.assignments.change_terms(&mut lab.workspace, &|terms| _ = terms.goals.pop());
+        lab.teach.assignments.change_terms(&mut lab.workspace, &|terms| _ = terms.goals.pop());
     }
 }
 

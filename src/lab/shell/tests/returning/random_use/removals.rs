@@ -14,7 +14,7 @@ pub(super) fn work(lab: &Lab) -> Work {
     let branches: Vec<usize> =
         lab.workspace.branches().tree().iter().map(|(branch, _)| branch.number).collect();
     let goals = lab.assignment().map_or(&[][..], |assignment| &assignment.terms.goals);
-    [format!("{runs:?} {branches:?}"), format!("{:?}", lab.present.list()), format!("{goals:?}")]
+    [format!("{runs:?} {branches:?}"), format!("{:?}", lab.teach.present.list()), format!("{goals:?}")]
 }
 
 struct Removed {
