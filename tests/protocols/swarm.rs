@@ -329,10 +329,14 @@ fn a_restarted_primary_needs_its_backups_for_reads() {
 }
 
 #[test]
-fn a_handover_does_not_rerun_a_forwarded_write_that_was_refused() {
+fn a_handover_does_not_rerun_a_write_that_was_refused_or_is_old() {
     let mut subjects = netsplit_tests::membership_trials::subjects();
     subjects.extend(netsplit_tests::session_trials::subjects());
-    for (name, seed) in [("ring with in_sync on", 664), ("ring with in_sync on, sessions", 865)] {
+    for (name, seed) in [
+        ("ring with in_sync on", 664),
+        ("ring with in_sync on, sessions", 865),
+        ("directory of primary-backup, sessions", 986),
+    ] {
         let (_, subject) = subjects.iter().find(|(other, _)| other == name).unwrap();
         assert_eq!(Trial::new(subject, seed).report(subject).broken, [], "{name}");
     }

@@ -26,6 +26,12 @@ fn a_few_generated_runs_agree_with_the_textbook() {
 
 #[test]
 #[ignore = "slow"]
+fn clients_return_to_a_chain_that_has_backed_off_during_a_long_partition() {
+    assert_none(&failures([7_045, 7_253, 8_256].into_iter()));
+}
+
+#[test]
+#[ignore = "slow"]
 fn generated_runs_and_tables_agree_with_the_textbook() {
     assert_none(&failures(0..scaled(5_000)));
 }

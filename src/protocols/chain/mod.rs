@@ -307,7 +307,12 @@ impl Protocol for Chain {
         if self.me != first && !is_on_its_way {
             return Readiness::Forwards(first);
         }
-        self.successor().filter(|_| passes_every_node).map_or(Readiness::Serves, Readiness::Forwards)
+        match self.successor().filter(|_| passes_every_node) {
+            None => Readiness::Serves,
+            // A write would wait for the next resend, even if the link has just healed.
+            Some(_) if !check.is_read() && !self.window.is_responsive() => Readiness::Unavailable,
+            Some(successor) => Readiness::Forwards(successor),
+        }
     }
 
     fn view(&self, view: &mut ReplicaView) {

@@ -6,16 +6,22 @@ use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::layout::Routing;
 use netsplit_sim::protocol::{Load, SessionToken, Token};
 use netsplit_sim::sharding::{Shard, ShardId};
+use netsplit_sim::time::Time;
 
 use super::message::{Job, Message, asking_node};
 use super::{Flaw, HELD, Note, RUNNING, Refusal, Sharded, sessions};
 use crate::prelude::*;
+
+/// A write that has run for longer isn't run again after a handover. Its client has probably moved on, so it would only
+/// overwrite newer values.
+const RERUN_WITHIN: Span = Span::from_s(1);
 
 /// A request that this node's replica got, and hasn't responded to.
 #[derive(Clone)]
 pub(super) struct Running {
     shard: ShardId,
     job: Job,
+    started: Time,
     /// The leader responds to a forwarded request directly, so this node wouldn't know that it was refused.
     may_be_refused: bool,
 }
@@ -209,7 +215,8 @@ impl Sharded {
             };
             let may_be_refused = self.supervision().is_some_and(|supervision| supervision.may_refuse)
                 && self.passes_on(request.call, request.level);
-            self.running.insert(request.op, Running { shard, job, may_be_refused });
+            let started = context.monotonic_clock();
+            self.running.insert(request.op, Running { shard, job, started, may_be_refused });
             if self.running.len() > RUNNING {
                 self.running.pop_first();
             }
@@ -237,18 +244,21 @@ impl Sharded {
     }
 
     /// Holds a sealed replica's unfinished requests for the shard that serves their keys next. A write may already have been
-    /// applied, so its outcome is unknown instead, unless the protocol deduplicates retries.
+    /// applied, so its outcome is unknown instead, unless it is recent and the protocol deduplicates retries.
     pub(super) fn take_back(&mut self, shard: ShardId, context: &mut Context<'_, Self>) {
         let at_work: Vec<OpId> =
             self.running.iter().filter(|(_, running)| running.shard == shard).map(|(&op, _)| op).collect();
         for op in at_work {
-            let Some(Running { job, may_be_refused, .. }) = self.running.remove(&op) else { continue };
+            let Some(Running { job, started, may_be_refused, .. }) = self.running.remove(&op) else {
+                continue;
+            };
             let read = |request: &Request| matches!(request.call, Call::Read { .. });
             let harmless = match &job {
                 Job::One { request, .. } => read(request),
                 Job::Parts(parts, _) => parts.iter().all(read),
             };
-            if harmless || self.remembers && !may_be_refused {
+            let is_recent = context.monotonic_clock().since(started) <= RERUN_WITHIN;
+            if harmless || self.remembers && is_recent && !may_be_refused {
                 self.hold(job, false, context);
             } else {
                 self.give_up(job, &Answer::Unknown(Refusal::ShardReplaced.reason()), context);

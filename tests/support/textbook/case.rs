@@ -175,6 +175,11 @@ impl Case {
         Span::from_ms(30 * libm::ceil(delays.fold(shortest, f64::max)) as u64)
     }
 
+    /// Of each client.
+    pub(super) fn requests_per_second(&self) -> f64 {
+        libm::ceil(REQUESTS_PER_TIMEOUT * 1_000.0 / self.timeout().as_ms())
+    }
+
     /// The scenario in which the fault lasts from `from` until `until`.
     pub fn scenario(&self, from: Time, until: Time) -> Scenario {
         let mut scenario = Scenario { seed: self.seed, keys: 6, ..Scenario::empty("single") };
@@ -202,8 +207,7 @@ impl Case {
         let timeout = self.timeout();
         for (index, &ClientCase { place, failover, retries }) in self.clients.iter().enumerate() {
             let (region, position) = locate(place);
-            let pace =
-                Pace::Open { per_second: libm::ceil(REQUESTS_PER_TIMEOUT * 1_000.0 / timeout.as_ms()) };
+            let pace = Pace::Open { per_second: self.requests_per_second() };
             let mix = Mix { read: 1, write: 1, ..Mix::default() };
             let client = Client::new(format!("c{index}"), position);
             scenario.clients.push(Client { region, pace, mix, timeout, failover, retries, ..client });

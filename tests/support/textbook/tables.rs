@@ -53,7 +53,9 @@ fn check_run(world: World<'_>, run: &Measured) -> Result<(), String> {
     let undisturbed = fraction(&|question| question.is_served_at_home() && leader == replicas[0]);
     // A recovery takes up to 35% of the window. If only reads or only writes work, their numbers differ by chance.
     let chance = if possible < 1.0 {
-        0.15
+        let rate: f64 = world.case.clients.len() as f64 * world.case.requests_per_second();
+        let deviation = 0.5 / libm::sqrt(rate * WINDOW.to.since(WINDOW.from).as_ms() / 1_000.0);
+        f64::max(0.15, 3.0 * deviation)
     } else if undisturbed < 1.0 {
         0.1
     } else {
