@@ -4,7 +4,7 @@ use gloo::events::EventListener;
 use gloo::utils::document;
 use netsplit_lab::state::page::downloads::Needs;
 use netsplit_lab::teach::present::STORED_SCREEN;
-use netsplit_lab::{Route, design::setup, state::unfinished};
+use netsplit_lab::{Route, design::setup, teach::unfinished};
 
 use super::{modules, texts};
 use crate::state::browser::platform;

@@ -63,7 +63,8 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent, is_menu_open: bool) -> Option<Requ
     let of_b = on.as_ref().is_some_and(|on| on.id().starts_with(platform::OF_B));
     // Escape on the map would only clear the selection.
     let ends_following = lab.explain.follow.is_open() && event.key() == "Escape" && !lab.is_holding();
-    let skips = event.key() == "Escape" && lab.slowdown().is_some() && !lab.is_holding();
+    let skips =
+        event.key() == "Escape" && lab.explain.slowdown(&lab.workspace).is_some() && !lab.is_holding();
     if let Some(on) = target.filter(|_| !ends_following && !skips)
         && let Some(pushed) = key.find(|sign| map_key(sign, key.shift))
     {
@@ -91,7 +92,7 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent, is_menu_open: bool) -> Option<Requ
         "Escape" if lab.maps[Side::A].is_dragging_chip() => {
             request(|lab, side| lab.maps[side].cancel(&mut lab.workspace))
         }
-        "Escape" if skips => request(|lab, _| lab.skip()),
+        "Escape" if skips => request(|lab, _| lab.explain.skip(&mut lab.workspace)),
         "Escape" if ends_following => request(|lab, _| lab.explain.follow.close(&mut lab.workspace)),
         "Escape" if lab.run(Side::A).pointed.chosen.is_some() => {
             request(|lab, side| lab.run_mut(side).pointed.select_key(None))

@@ -1,7 +1,7 @@
 //! The header's way out of an assignment, grading, a scene or another page.
 
-use netsplit_lab::shell::Exit;
 use netsplit_lab::state::page::site_address;
+use netsplit_lab::teach::Exit;
 
 use super::texts;
 use crate::state::widgets::prelude::*;

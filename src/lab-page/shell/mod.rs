@@ -419,7 +419,7 @@ impl Shell {
                     .check_saved(&mut lab.workspace.out, platform::stored(key).unwrap_or_default());
             });
         } else if !is_stored {
-            self.handle.act(move |lab, _| lab.report_not_stored(key));
+            self.handle.act(move |lab, _| lab.teach.report_not_stored(&mut lab.workspace, key));
         }
     }
 

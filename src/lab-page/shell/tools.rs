@@ -20,8 +20,8 @@ use crate::state::worker::workers::Workers;
 use crate::teach::assignments::on_demand as assignments;
 use crate::teach::present::views;
 use crate::{
-    check::history_check, compare::side_by_side, explain::follow, state::unfinished, teach::guided,
-    teach::present, teach::share,
+    check::history_check, compare::side_by_side, explain::follow, teach::guided, teach::present,
+    teach::share, teach::unfinished,
 };
 
 pub(crate) static TOOLS: Tools = Tools {
@@ -54,9 +54,9 @@ pub(crate) static TOOLS: Tools = Tools {
     new_lab: Lab::new,
     add_to_lab: |lab| {
         lab.add_teaching_tools();
-        lab.load_storage(platform::stored);
+        lab.teach.load_storage(&mut lab.workspace, platform::stored);
     },
-    catch_up_with_tabs: |lab| lab.catch_up_with_tabs(platform::stored),
+    catch_up_with_tabs: |lab| lab.teach.catch_up_with_tabs(platform::stored),
     arrive_outside_assignment: Lab::arrive_outside_assignment,
     resume_presentation: |lab, stored| lab.teach.present.resume_after_reload(&mut lab.workspace, stored),
     try_again: |lab, side| lab.retry_jobs(side),

@@ -2,6 +2,5 @@
 
 pub(crate) mod browser;
 pub(crate) mod playback;
-pub(crate) mod unfinished;
 pub(crate) mod widgets;
 pub(crate) mod worker;

@@ -6,6 +6,9 @@ pub mod side_by_side;
 pub mod sweep;
 pub mod trade;
 
+use crate::state::page::suffix::{self, Suffix};
+use crate::state::run::side::Side;
+use crate::state::workspace::{Event, Workspace};
 use all_modes::AllModes;
 use pin::Pin;
 use side_by_side::titles::Titles;
@@ -24,5 +27,43 @@ pub struct Compare {
 impl Compare {
     pub(crate) fn new(cores: u8) -> Self {
         Self { trade: Trade::new(cores), ..Self::default() }
+    }
+
+    pub(crate) fn drop_stale(&mut self, event: &Event) {
+        match event {
+            Event::Replaced => {
+                self.trade.reset();
+                self.pin = Pin::default();
+            }
+            Event::ComparisonStarted => self.titles = Titles::default(),
+            _ => {}
+        }
+    }
+
+    /// Whether the table of two designs is open, so that the headline is about that.
+    pub(crate) fn has_table(&self, workspace: &Workspace) -> bool {
+        self.trade.is_comparing(&workspace.runs[Side::A])
+    }
+
+    /// Adds the table of two designs and the pinned setting, which embeds and slides show too.
+    pub(crate) fn add_designs_to_link(&self, workspace: &Workspace, view: &mut Suffix) {
+        self.trade.add_to_link(&workspace.runs[Side::A], view);
+        self.pin.add_to_link(view);
+    }
+
+    pub(crate) fn add_modes_to_link(&self, workspace: &Workspace, view: &mut Suffix) {
+        if workspace.page.shows_all_modes() {
+            view.add_switch(suffix::CUTS_OFF_LEADER, self.all_modes.cuts_off_leader.then_some(true));
+            view.add_switch(suffix::ALL_COLUMNS, self.all_modes.shows_all_columns.then_some(true));
+        }
+    }
+
+    pub(crate) fn open_link(&mut self, workspace: &Workspace, view: &Suffix) {
+        self.trade.open_link(&workspace.runs[Side::A], view);
+        self.pin.open_link(view);
+        if workspace.page.route.is_lab() {
+            self.all_modes.cuts_off_leader = view.switch(suffix::CUTS_OFF_LEADER) == Some(true);
+            self.all_modes.shows_all_columns = view.switch(suffix::ALL_COLUMNS) == Some(true);
+        }
     }
 }

@@ -9,6 +9,7 @@ pub mod flights;
 pub mod health;
 pub(crate) mod input;
 pub mod layout;
+mod maps;
 pub mod menu;
 pub mod messages;
 pub mod north;
@@ -40,6 +41,7 @@ use health::Health;
 use input::state::Gesture;
 use layout::cards::Layout;
 use layout::tiles::TileState;
+pub use maps::Maps;
 use stroke::Stroke;
 
 /// The size until the page has measured the map.
@@ -99,12 +101,18 @@ pub struct Map<'a> {
     pub(crate) workspace: &'a Workspace,
     /// The key that a step of the stepper is about. It takes the place of the watched key, but leaves the layout alone.
     explained: Option<&'a Values>,
+    /// Whether the table of two designs is open beside the map.
+    has_table: bool,
 }
 
 impl Map<'_> {
+    pub(crate) fn beside_table(self, has_table: bool) -> Self {
+        Self { has_table, ..self }
+    }
+
     /// Whether a class is still predicting the result, so that states and latencies stay hidden.
     fn hides_results(&self) -> bool {
-        self.workspace.page.mode.hides_results
+        self.workspace.page.restrictions.hides_results
     }
 
     pub(crate) fn is_still(&self) -> bool {
@@ -112,7 +120,7 @@ impl Map<'_> {
     }
 
     fn hides_load(&self) -> bool {
-        self.workspace.page.mode.slide.hides_load
+        self.workspace.page.restrictions.slide.hides_load
     }
 }
 
@@ -211,7 +219,7 @@ impl MapState {
 
     /// Like [`Self::read`], for a run that isn't open.
     pub(crate) fn read_run<'a>(&'a self, run: &'a Run, workspace: &'a Workspace) -> Map<'a> {
-        Map { run, state: self, workspace, explained: None }
+        Map { run, state: self, workspace, explained: None, has_table: false }
     }
 
     /// Catches up with the run's new frame.

@@ -12,8 +12,9 @@ use crate::state::workspace::Workspace;
 
 pub fn can_reset(workspace: &Workspace) -> bool {
     let is_free = workspace.runs[Side::A].locks().is_empty() && workspace.page.assignment().is_none();
-    let is_own =
-        workspace.page.route.is_lab() && !workspace.page.mode.is_presenting && !workspace.runs.is_comparing();
+    let is_own = workspace.page.route.is_lab()
+        && !workspace.page.restrictions.is_presenting
+        && !workspace.runs.is_comparing();
     let (now, mut steps) =
         (workspace.runs[Side::A].session.now(), workspace.runs[Side::A].session.scenario().script.iter());
     is_free && is_own && steps.any(|step| step.at <= now && is_reset(&workspace.runs[Side::A], step))

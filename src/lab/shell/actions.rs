@@ -1,14 +1,12 @@
 //! The user's actions that involve more than one feature.
 
 use netsplit_sim::action::Action;
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{ClientId, NodeId};
+use netsplit_sim::ids::NodeId;
 
 use super::Lab;
 use crate::design::setup::headline::Phrase;
 use crate::design::setup::{protocol, relocation};
 use crate::explain::stepper::Start;
-use crate::inspect::views::spacetime::follow::witness;
 use crate::map::menu::model::Command;
 use crate::results::meters::with_meters;
 use crate::state::geometry::Point;
@@ -21,7 +19,6 @@ use crate::state::workspace::runs::Sides;
 use crate::teach::share::handout::{self, Handout};
 use crate::teach::share::pictures::{self, DrawMap};
 use crate::{compare::side_by_side, state::playback};
-use netsplit_sim::ids::OpId;
 
 impl Lab {
     /// A pointer went down on a map.
@@ -48,7 +45,12 @@ impl Lab {
             && self.maps[side].menu().is_some()
             && self.workspace.can_follow_requests()
         {
-            return self.act_and_follow(*client, request.clone());
+            return self.explain.act_and_follow(
+                &mut self.workspace,
+                &mut self.maps,
+                *client,
+                request.clone(),
+            );
         }
         let (map, workspace) = (&mut self.maps[side], &mut self.workspace);
         if let Command::One(_) | Command::All(_) = command {
@@ -65,14 +67,6 @@ impl Lab {
             Command::GoTo(event) => playback::go_to(workspace, side, *event),
             Command::OneOf(_) => {}
         }
-    }
-
-    /// Sends a request for the watched key. The stepper and a followed request would hide its arrows, so they close.
-    pub fn send_watched(&mut self, client: ClientId, call: Call) {
-        self.explain.stepper.dismiss();
-        self.explain.follow.dismiss();
-        self.maps[Side::A].dismiss_menu(&mut self.workspace.clock);
-        self.explain.watch.send(&mut self.workspace, client, call);
     }
 
     /// Opens the first of a tab's panels, or closes the tab if it is open. A running comparison comes first in its tab.
@@ -153,6 +147,18 @@ impl Lab {
         self.design.setup.drop_draft(Side::A);
     }
 
+    pub fn show_test(&mut self, goal: usize) {
+        self.teach.show_test(&mut self.workspace, &mut self.explain, &mut self.results.replay, goal);
+    }
+
+    pub fn follow_victim(&mut self) {
+        self.teach.follow_victim(&mut self.workspace, &mut self.explain, &mut self.maps);
+    }
+
+    pub fn return_to_design(&mut self) {
+        self.teach.return_to_design(&mut self.workspace, &mut self.explain, &mut self.results.replay);
+    }
+
     /// Adds a class's most different solutions to the presentation.
     pub fn present_solutions(&mut self) {
         self.teach.present.add_slide(&mut self.workspace.out, self.teach.assignments.solutions_slide());
@@ -171,28 +177,12 @@ impl Lab {
         self.workspace.out.push(picture.save(&format!(".{format}")));
     }
 
-    /// Brings the space-time diagram up to the playhead.
-    pub fn update_diagram(&mut self, side: Side) {
-        let workspace = &self.workspace;
-        self.inspect.views[side].spacetime.update(
-            &workspace.runs[side],
-            workspace.watched(),
-            workspace.clock.playing,
-        );
-        if workspace.shows_results(side) {
-            self.inspect.views[side].spacetime.sample_outcomes(&workspace.runs[side]);
-        }
-    }
-
-    /// The violated guarantee that the diagram marks, and its witness. `None` while results are hidden.
-    pub fn violation(&mut self, side: Side) -> Option<(&'static str, Vec<OpId>)> {
-        self.workspace.shows_results(side).then(|| witness(&mut self.workspace.runs[side])).flatten()
-    }
-
     /// Saves the space-time diagram as a slide. `format` is `svg` or `png`.
     pub fn save_diagram(&mut self, side: Side, format: &str) {
-        self.update_diagram(side);
-        let witness = self.violation(side).map(|(_, witness)| witness).unwrap_or_default();
+        self.inspect.update_diagram(&self.workspace, side);
+        let witness = crate::inspect::violation(&mut self.workspace, side)
+            .map(|(_, witness)| witness)
+            .unwrap_or_default();
         let picture =
             pictures::of_diagram(&self.workspace.runs[side], &self.inspect.views[side].spacetime, witness);
         self.workspace.out.push(picture.save(&format!("-space-time.{format}")));
@@ -227,7 +217,7 @@ impl Lab {
 
     /// `key` has each mark on the map, and its meaning.
     pub fn save_handout(&mut self, side: Side, draw: DrawMap, key: &[(&str, &str)]) {
-        self.update_diagram(side);
+        self.inspect.update_diagram(&self.workspace, side);
         let (picture, workspace) = (self.picture(side), &self.workspace);
         let (run, page) = (&workspace.runs[side], &workspace.page);
         let effect = if let Some(assignment) = self.teach.assignments.current(page) {

@@ -12,8 +12,8 @@ use crate::inspect::views::Views;
 use crate::map::Map;
 use crate::map::picture::MapPicture;
 use crate::results::meters::MetersView;
+use crate::results::status::Status;
 use crate::results::status::result::Headline;
-use crate::results::status::{self, Status};
 use crate::state::page::Page;
 use crate::state::page::panels::Panel;
 use crate::state::playback::caption;
@@ -58,7 +58,12 @@ impl Lab {
     }
 
     pub fn map(&self, side: Side) -> Map<'_> {
-        self.maps[side].read(&self.workspace)
+        self.maps[side].read(&self.workspace).beside_table(self.compare.has_table(&self.workspace))
+    }
+
+    /// Whether a pinned setting has taken the place of the load's controls.
+    pub fn has_pin(&self) -> bool {
+        self.compare.pin.is_shown(&self.workspace)
     }
 
     pub fn assignment(&self) -> Option<&Assignment> {
@@ -78,11 +83,8 @@ impl Lab {
     /// `adjust` changes the picture before its labels are placed.
     pub(super) fn picture_with(&self, side: Side, adjust: fn(&mut MapPicture)) -> MapPicture {
         let mut picture = self.map(side).picture(self.results.meters.latencies(side));
-        if self.explain.follow.is_open() {
-            picture.dimmed = self.explain.follow.bystanders().to_vec();
-        } else {
-            self.explain.watch.draw(side, self.map(side), !self.page().reduced_motion, &mut picture);
-            self.explain.story.draw(self.map(side), self.explain.stepper.is_open(), &mut picture);
+        self.explain.draw(side, self.map(side), &mut picture);
+        if !self.explain.follow.is_open() {
             if let Some(tools) = self.teaching_tools {
                 (tools.draw_step)(self, side, &mut picture);
             }
@@ -128,20 +130,8 @@ impl Lab {
     }
 
     pub fn status(&mut self, side: Side) -> Option<Status> {
-        let run = self.run(side);
-        let mut status = match self.explain.watch.recovery_caption(side, run).or_else(|| watch::caption(run))
-        {
-            Some(caption) if self.workspace.shows_results(side) => status::after_losses(run, caption),
-            Some(caption) => caption,
-            None => {
-                let election = self
-                    .explain
-                    .story
-                    .election_caption(run)
-                    .filter(|_| !self.is_comparing() && !run.is_guided);
-                status::status(&mut self.workspace, side, &self.maps[side], election)?
-            }
-        };
+        let has_table = self.compare.has_table(&self.workspace);
+        let mut status = self.explain.status(&mut self.workspace, side, &self.maps[side], has_table)?;
         if let Some(tools) = self.goal_marks() {
             (tools.mark_status)(self, &mut status);
         }
@@ -237,6 +227,11 @@ impl Lab {
     /// The HTML that embeds the run or the guided scene in another page, while the share card is open.
     pub fn snippet(&self, side: Side) -> Option<String> {
         let scene = self.teach.guided.shown(&self.workspace).map(|(scene, _)| &**scene);
-        self.teach.share.snippet(self.run(side), self.page(), scene, self.has_recovery())
+        self.teach.share.snippet(
+            self.run(side),
+            self.page(),
+            scene,
+            self.explain.has_recovery(&self.workspace),
+        )
     }
 }

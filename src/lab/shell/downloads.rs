@@ -10,7 +10,7 @@ use crate::state::page::effect::Effect;
 use crate::state::page::outbox::Tone;
 use crate::state::page::route::{Audience, Tool};
 use crate::state::page::suffix::Suffix;
-use crate::state::page::work::{Edit, Work};
+use crate::state::page::work::Edit;
 use crate::state::run::side::Side;
 use crate::teach::present::list;
 
@@ -58,29 +58,27 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
     mark_meters: |lab, view| lab.teach.assignments.mark_meters(&lab.workspace, view),
     side_titles: |lab| lab.compare.titles.get(&lab.workspace),
     continue_run: Lab::continue_latest_run,
-    revert: |lab, edit| match (&edit.from, &edit.to) {
-        (Work::Slides { own: from, .. }, Work::Slides { own, linked }) => {
-            lab.teach.present.revert(&mut lab.workspace.out, from, own, linked.as_deref());
-        }
-        (_, Work::Unfinished { line, index, .. }) => {
-            lab.state.unfinished.revert(&mut lab.workspace.out, line, *index);
-        }
-        (_, to) => lab.teach.assignments.revert(&mut lab.workspace, to),
-    },
+    revert: |lab, edit| lab.teach.revert(&mut lab.workspace, edit),
     tick: |lab| {
         lab.compare.pin.check(&mut lab.workspace);
         if !lab.is_holding() {
             lab.teach.share.tick(&lab.workspace);
-            lab.tick_goals();
-            lab.keep_work();
+            lab.teach.tick_goals(
+                &mut lab.workspace,
+                &mut lab.explain,
+                &mut lab.maps,
+                &mut lab.results.replay,
+            );
+            lab.teach.keep_work(&mut lab.workspace);
             if lab.page().shows_all_modes() {
                 lab.compare.all_modes.update(&mut lab.workspace);
             }
         }
         // The offer is about the moment that the stepper returns to.
         let is_held = lab.is_holding() || lab.explain.stepper.is_open();
-        lab.compare.trade.tick(&mut lab.workspace, is_held, lab.design.headline.open_menu().is_some());
-        lab.teach.present.tick(&mut lab.workspace);
+        let (has_menu, has_pin) = (lab.design.headline.open_menu().is_some(), lab.has_pin());
+        lab.compare.trade.tick(&mut lab.workspace, is_held, has_menu, has_pin);
+        lab.teach.present.tick(&mut lab.workspace, has_pin);
         lab.explain_slide();
     },
     track_request: |lab, has_time| lab.explain.follow.tick(&mut lab.workspace, has_time),

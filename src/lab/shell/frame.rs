@@ -3,15 +3,10 @@
 use netsplit_sim::time::Time;
 
 use super::Lab;
-use super::sharding_code::SHARDING;
 use crate::state::page::effect::Effect;
-use crate::state::page::job_queue::JobQueue;
-use crate::state::page::panels::Panel;
-use crate::state::playback::slow_motion::SlowMotion;
 use crate::state::playback::{self, Limits};
 use crate::state::run::Run;
 use crate::state::run::side::Side;
-use crate::state::workspace::Workspace;
 
 /// The most real time that one frame counts for. After the tab was hidden, the run continues instead of jumping ahead.
 const LONGEST_FRAME_MS: f64 = 100.0;
@@ -55,7 +50,10 @@ impl Lab {
         self.workspace.clock.clock_ms += real_ms;
         self.advance_playhead(real_ms, has_time);
         self.deliver_events();
-        self.tick_follow(has_time);
+        self.explain.end_outdated_follow(&mut self.workspace, &self.maps);
+        if let Some(tools) = self.teaching_tools {
+            (tools.track_request)(self, has_time);
+        }
         self.deliver_events();
 
         let workspace = &mut self.workspace;
@@ -63,23 +61,15 @@ impl Lab {
         self.explain.stepper.tick(workspace, real_ms);
         self.results.replay.tick(workspace);
         self.explain.story.tick(workspace, real_ms);
-        let (run, clock) = (&mut workspace.runs[Side::A], &workspace.clock);
-        let names = run.map_names();
-        let news = self.state.announcer.follow(
-            &mut run.session,
-            &names,
-            run.viewpoint,
-            clock.playing,
-            clock.clock_ms,
-        );
-        workspace.out.extend(news.map(Effect::Announce));
+        self.state.tick(workspace);
         if let Some(tools) = self.teaching_tools {
             (tools.tick)(self);
         }
-        self.tick_sharding(Side::A);
+        self.design.tick(&mut self.workspace, Side::A);
         self.deliver_events();
         self.teach.guided.measure(&mut self.workspace);
-        self.tick_panels(has_time);
+        self.results.check_models(&mut self.workspace);
+        self.inspect.tick(&mut self.workspace, has_time);
         if !self.is_holding() {
             self.explain.watch.find_offer(&self.workspace);
             self.explain.watch.announce(&mut self.workspace);
@@ -87,7 +77,7 @@ impl Lab {
 
         if self.is_comparing() {
             self.maps[Side::B].tick(&mut self.workspace);
-            self.tick_sharding(Side::B);
+            self.design.tick(&mut self.workspace, Side::B);
             let workspace = &mut self.workspace;
             workspace.synchronize(Side::A);
             workspace.verify_pair();
@@ -100,38 +90,13 @@ impl Lab {
             playback::rebuild(&mut self.workspace, has_time);
         } else if self.workspace.clock.playing {
             let now = self.run(Side::A).session.now();
-            let mut limits = self.explain.stepper.limits().unwrap_or_else(|| self.results.replay.limits());
-            limits.until = limits.until.min(self.explain.story.next_stop(self.run(Side::A)));
-            self.slow_motion().inspect(|slow| slow.limit(&mut limits));
+            let limits = self.explain.limits(&self.workspace, self.results.replay.limits());
             let bookmark = self.teach.present.stop().map_or(Time::MAX, |stop| stop.at.max(now));
             let until = limits.until.min(self.teach.guided.play_limit(&self.workspace)).min(bookmark);
             let awaited = self.explain.watch.awaited(self.run(Side::A));
             playback::play(&mut self.workspace, real_ms, &Limits { until, ..limits }, awaited, has_time);
             self.explain.watch.pause_at_response(&mut self.workspace);
         }
-    }
-
-    /// An election keeps its pace while the user sends a request.
-    fn slow_motion(&self) -> Option<SlowMotion> {
-        let requests = [
-            self.explain.story.slow_request(&self.workspace),
-            self.explain.watch.slow_request(&self.workspace),
-        ];
-        SlowMotion::of(self.clock(), requests).filter(|_| !self.explain.stepper.is_open())
-    }
-
-    /// Such as `20× slower`, while slow motion plays.
-    pub fn slowdown(&self) -> Option<String> {
-        self.slow_motion().filter(|_| self.clock().playing)?.label()
-    }
-
-    /// Ends the slow motion. Elections and repairs then play at full speed for the rest of the run.
-    pub fn skip(&mut self) {
-        if self.explain.story.slow_request(&self.workspace).is_some() {
-            self.explain.story.skip();
-        }
-        self.explain.watch.skip();
-        self.workspace.out.push(Effect::Show("status"));
     }
 
     /// Brings the cards and the panels up to the playhead: see [`Clock::paces_snapshots`](crate::state::workspace::clock::Clock::paces_snapshots).
@@ -149,37 +114,7 @@ impl Lab {
 
     fn look(&self) -> impl PartialEq + use<> {
         let link = self.teach.share.card().map(|card| card.address.clone());
-        (
-            self.clock().playing,
-            self.clock().rebuilding,
-            self.compare.trade.look(),
-            link,
-            self.page().mode.has_pin,
-        )
-    }
-
-    fn tick_sharding(&mut self, side: Side) {
-        self.workspace.runs[side].find_bottleneck();
-        if let Some(code) = SHARDING.get() {
-            (code.tick)(&mut self.design.sharding, &mut self.workspace, side);
-        }
-    }
-
-    /// Only open panels do their work.
-    fn tick_panels(&mut self, has_time: &mut dyn FnMut() -> bool) {
-        let Workspace { runs, clock, page, out, .. } = &mut self.workspace;
-        let side = runs.shown_side();
-        if page.is_open(Panel::MODELS) && !page.route.is_page() && !clock.rebuilding {
-            out.extend(
-                self.results
-                    .models
-                    .next_task(&runs[side].session)
-                    .map(|task| Effect::Work(JobQueue::Models, task)),
-            );
-        }
-        if page.is_open(Panel::EVENTS) {
-            out.extend(self.inspect.views[side].events.follow(&runs[side], has_time).map(Effect::Announce));
-        }
+        (self.clock().playing, self.clock().rebuilding, self.compare.trade.look(), link, self.has_pin())
     }
 
     /// Whether the user or the lab is in the middle of something that takes many frames.
@@ -189,13 +124,11 @@ impl Lab {
 
     /// Whether the lab is in the middle of something that takes many frames.
     pub(crate) fn is_animating(&self) -> bool {
-        let Workspace { runs, clock, page, .. } = &self.workspace;
-        let side = runs.shown_side();
-        clock.playing
-            || clock.rebuilding
+        self.clock().playing
+            || self.clock().rebuilding
             || self.compare.trade.is_preparing()
             || self.explain.follow.is_advancing()
-            || page.is_open(Panel::EVENTS) && self.inspect.views[side].events.is_behind(&runs[side])
+            || self.inspect.is_catching_up(&self.workspace)
     }
 
     /// Whether a script is being replayed. That is slow, and there is little to draw until it has finished.

@@ -6,6 +6,7 @@ use netsplit_gradebook::level;
 use netsplit_scenes::Press;
 
 use super::{Lab, texts};
+use crate::design::setup;
 use crate::state::page::effect::Effect;
 use crate::state::page::outbox::{Offer, Tone};
 use crate::state::page::panels::{Panel, PanelHeight};
@@ -13,8 +14,8 @@ use crate::state::page::route::{Route, Tool};
 use crate::state::page::suffix::Suffix;
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
+use crate::teach::assignments;
 use crate::teach::share::files;
-use crate::{design::setup, state::unfinished, teach::assignments, teach::present};
 
 /// How much of an unknown address its notice quotes.
 const QUOTED_BYTES: usize = 24;
@@ -65,7 +66,7 @@ impl Lab {
         let view = Suffix::of(hash);
         self.show_linked_view(&view);
         if !is_return {
-            self.scroll_to_linked_panel(&view);
+            self.workspace.scroll_to_linked_panel(&view);
             self.explain.story.open_link(&mut self.workspace);
         }
     }
@@ -89,9 +90,9 @@ impl Lab {
             Tool::AllModes => self.workspace.page.open_panel(Panel::ALL_MODES, &mut self.workspace.out),
             Tool::Grading => {
                 // The tab's last assignment may not be the one to grade.
-                self.close_assignment();
+                self.teach.close_assignment(&mut self.workspace);
                 self.workspace.out.dismiss(&|notice| notice.offer == Some(Offer::ReturnToAssignment));
-                self.show_grading();
+                assignments::grading::open(&mut self.workspace);
             }
             Tool::FindFailure => self.workspace.page.open_panel(Panel::FAULT_SEARCH, &mut self.workspace.out),
         }
@@ -123,21 +124,6 @@ impl Lab {
     pub(super) fn go_to(&mut self, route: &Route) {
         self.open_address(&route.print(), None);
         self.workspace.out.push(Effect::Address(route.print()));
-    }
-
-    /// Loads what the browser has stored, which other tabs may have added to.
-    pub fn load_storage(&mut self, stored: fn(&str) -> Option<String>) {
-        if let Some(list) = stored(present::STORED) {
-            self.teach.present.remember(&list);
-        }
-        self.teach.assignments.load_storage(&mut self.workspace, stored);
-        self.load_unfinished(stored);
-    }
-
-    /// Call it before each action, which may overwrite a list that all tabs share. A browser can be slow to report another tab's write.
-    pub fn catch_up_with_tabs(&mut self, stored: fn(&str) -> Option<String>) {
-        self.teach.present.catch_up(&stored(present::STORED).unwrap_or_default());
-        self.state.unfinished.catch_up(&stored(unfinished::STORED).unwrap_or_default());
     }
 
     pub fn press_scene_button(&mut self, press: Press) {
@@ -197,7 +183,7 @@ impl Lab {
                 Ok(_) => {
                     self.go_to(&Route::Assignment(code, None));
                     self.teach.assignments.store_options(&mut self.workspace.out);
-                    self.show_grading();
+                    assignments::grading::open(&mut self.workspace);
                 }
                 Err(why) => self.workspace.out.notify(Tone::Bad, assignments::texts::link_unreadable(why)),
             },
@@ -215,13 +201,8 @@ impl Lab {
         if self.takes_submissions() {
             return self.teach.assignments.add_documents(&mut self.workspace, documents);
         }
-        self.show_grading();
+        assignments::grading::open(&mut self.workspace);
         self.workspace.out.notify(Tone::Bad, assignments::texts::LINK_FIRST);
-    }
-
-    pub(super) fn show_grading(&mut self) {
-        assignments::grading::show(&mut self.workspace);
-        self.workspace.out.push(Effect::Show("grading"));
     }
 
     /// Plays a student's run.

@@ -1,22 +1,8 @@
-//! The shell's calls into the sharding feature, which [loads on demand](crate::state::on_demand).
+//! Completes the lab with the sharding feature, which [loads on demand](crate::state::on_demand).
 
-use netsplit_sim::ids::{Key, NodeId};
-
-use crate::design::sharding::actions::Sharding;
 use crate::results::{meters, status};
-use crate::state::on_demand::OnDemand;
-use crate::state::run::side::Side;
-use crate::state::workspace::Workspace;
-use crate::{map, state::run};
-
-pub(super) struct Code {
-    pub(super) tick: fn(&mut Sharding, &mut Workspace, Side),
-    pub(super) drop_replica: fn(&mut Sharding, &mut Workspace, Side, Key, NodeId, NodeId),
-}
-
-pub(super) static SHARDING: OnDemand<Code> = OnDemand::new(&CODE);
-
-static CODE: Code = Code { tick: Sharding::tick, drop_replica: Sharding::drop_replica };
+use crate::state::run;
+use crate::{design, map};
 
 /// Provides the tables of all folders. A WebAssembly program has to call it before it opens a sharded run.
 pub fn provide_sharding() {
@@ -24,13 +10,13 @@ pub fn provide_sharding() {
     map::sharding_code::provide();
     status::sharding_code::provide();
     meters::sharding_code::provide();
-    SHARDING.provide(&CODE);
+    design::sharding_code::provide();
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use crate::Lab;
+    use crate::Side;
     use crate::design::load::capacity;
     use crate::results::status::tests::said;
     use crate::shell::tests::{page, play_on, settle};

@@ -53,7 +53,7 @@ impl Lab {
     /// The main view.
     pub fn still(&mut self, size: Size, layout: Layout) -> Still {
         if self.page().is_open(Panel::SPACE_TIME) {
-            self.update_diagram(Side::A);
+            self.inspect.update_diagram(&self.workspace, Side::A);
         }
         if let Some((recording, view)) = self.inspect.views[Side::A].spacetime.shown() {
             let (run, mut view) = (self.run(Side::A), view.clone());

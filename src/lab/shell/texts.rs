@@ -9,12 +9,7 @@ texts! {
     NOT_AN_ASSIGNMENT = "That isn’t the link of an assignment. Paste the link that you gave your students, which contains “#/task/” or “#assignment=”.";
     LEVEL_RESET = "The level was reset.";
     STARTED_OVER = "The assignment was reset.";
-    LEFT_CHALLENGE = "You’ve left the challenge.";
-    LEFT_ASSIGNMENT = "You’ve left the assignment.";
     DOWNLOADING = "Downloading the rest of the lab…";
     DOWNLOAD_FAILED = "That needs a part of the lab that didn’t download. Your run is unchanged. Check your connection, and try again.";
-    PROGRESS_NOT_SAVED = "Your progress wasn’t saved, because this browser’s storage is full or turned off.";
-    SUBMISSIONS_NOT_SAVED = "The submissions aren’t being saved, because this browser’s storage is full or \
-        turned off. Download the grades before you reload or leave this page.";
     BROKE_OFF = "This stopped halfway. Try again or reload the page.";
 }

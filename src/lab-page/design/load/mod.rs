@@ -24,7 +24,7 @@ pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
         let has_shards = workspace.runs.sides().iter().any(|side| can_change_membership(workspace, *side));
         // The watched key's bar has the button then.
         let can_add = membership::can_add(lab) && !workspace.is_watching();
-        (workspace.shows_load() && !is_pinned, load::can_toggle(workspace), has_shards, can_add)
+        (workspace.shows_load() && !is_pinned, load::can_toggle(workspace, is_pinned), has_shards, can_add)
     });
     let can_watch = crate::explain::watch::can_start(&handle.read());
     let class = classes!(
@@ -57,7 +57,7 @@ pub(crate) fn menu_items(lab: &Lab, handle: &Handle) -> Html {
     html! {
         <>
             if membership::can_add(lab) { { phone_item("more-add", texts::ADD, add) } }
-            if load::can_toggle(&lab.workspace) && !lab.workspace.shows_load() {
+            if load::can_toggle(&lab.workspace, lab.has_pin()) && !lab.workspace.shows_load() {
                 { phone_item("more-load", texts::CHANGE_THE_LOAD, handle.press(|lab, _| load::toggle(&mut lab.workspace))) }
             }
         </>

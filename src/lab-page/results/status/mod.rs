@@ -135,8 +135,8 @@ pub(crate) fn why_or_skip(lab: &Lab, side: Side, why: Option<Subject>, handle: &
         .press(move |lab, side| lab.explain.stepper.open_at(&mut lab.workspace, side, why, Start::First));
     let has_steps = side == Side::A && lab.explain.story.is_shown(&lab.workspace);
     html! {
-        if let Some(slowdown) = lab.slowdown().filter(|_| side == Side::A) {
-            <button type="button" class="pill main two-lines" data-control="skip" onclick={handle.press(|lab, _| lab.skip())}>
+        if let Some(slowdown) = lab.explain.slowdown(&lab.workspace).filter(|_| side == Side::A) {
+            <button type="button" class="pill main two-lines" data-control="skip" onclick={handle.press(|lab, _| lab.explain.skip(&mut lab.workspace))}>
                 { texts::SKIP }{ " " }<small>{ slowdown }</small>
             </button>
         } else if why.is_some() || has_steps && Story::has_incident(&lab.workspace) { { why_button(open) } } else if has_steps {

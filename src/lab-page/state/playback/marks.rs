@@ -20,7 +20,7 @@ pub(super) fn view(lab: &Lab, handle: &Handle) -> Html {
         html! {
             <span class={classes!(step.is_fault.then_some("fault"), step.event.is_none().then_some("now"))} ~style={style(&format!("left:{left:.1}%"))}
                 title={text} data-story-step={number.to_string()} data-flag={step.flag.clone()}
-                onclick={handle.press(move |lab, _| lab.open_steps(start))} />
+                onclick={handle.press(move |lab, _| lab.explain.open_steps(&mut lab.workspace, start))} />
         }
     };
     html! {

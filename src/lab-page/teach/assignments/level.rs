@@ -8,9 +8,9 @@ use netsplit_lab::teach::assignments::challenge::{self, Challenge};
 use netsplit_scenario::model::limits;
 
 use super::{debrief, goals, main_path, rules, student, texts};
-use crate::state::unfinished;
 use crate::state::widgets::buttons::{link, press};
 use crate::state::widgets::prelude::*;
+use crate::teach::unfinished;
 
 const CARD: &str = "level";
 

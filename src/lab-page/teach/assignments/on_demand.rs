@@ -51,7 +51,7 @@ pub(crate) fn read_submissions(handle: &Handle, files: Vec<web_sys::File>) {
 #[component]
 fn Missing(HandleProps { handle }: &HandleProps) -> Html {
     let waiting = handle.needing(Needs::ASSIGNMENTS);
-    let retry = waiting.press(|lab, _| crate::state::unfinished::focus_work(lab));
+    let retry = waiting.press(|lab, _| crate::teach::unfinished::focus_work(lab));
     // Only one action can wait for a download, so this one must not replace another.
     let is_free = handle.read().download().is_none();
     let has_asked = use_mut_ref(|| false);

@@ -13,11 +13,11 @@ use super::exercise::{ExerciseChoice, student_link};
 use super::rules::{self, change, tick_box};
 use super::student::to_copy;
 use super::{goals, texts};
-use crate::state::unfinished;
 use crate::state::widgets::buttons::{link, press};
 use crate::state::widgets::fields::typed;
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::options;
+use crate::teach::unfinished;
 
 pub(crate) const PANEL: PanelView = PanelView {
     is_there: |lab| lab.assignment().is_some() && lab.teach.assignments.challenge(lab.page()).is_none(),

@@ -6,10 +6,10 @@ use netsplit_lab::state::page::job_queue::Batch;
 
 use super::{goals, level, rules, test_run, texts};
 use crate::state::browser::platform;
-use crate::state::unfinished;
 use crate::state::widgets::buttons::{link, press};
 use crate::state::widgets::fields::words_field;
 use crate::state::widgets::prelude::*;
+use crate::teach::unfinished;
 
 const FORM: &str = "submission";
 

@@ -178,7 +178,7 @@ fn a_pin_replaces_the_load_and_the_button_that_serves_more() {
     play_on(&mut lab, 2_000);
     assert_eq!(offered(&mut lab), "Serve more");
     pin(&mut lab, "workers");
-    assert!(offered(&mut lab).is_empty() && !crate::design::load::can_toggle(&lab.workspace));
+    assert!(offered(&mut lab).is_empty() && !crate::design::load::can_toggle(&lab.workspace, lab.has_pin()));
     lab.apply(|lab| lab.compare.pin.unpin(&mut lab.workspace));
     assert_eq!(offered(&mut lab), "Serve more");
 }

@@ -197,7 +197,7 @@ impl Trade {
 
     /// While `is_held`, the playhead may be anywhere, so the offer stays as it is unless the run changes. `has_menu` says
     /// whether a menu of the sentence is open.
-    pub(crate) fn tick(&mut self, workspace: &mut Workspace, is_held: bool, has_menu: bool) {
+    pub(crate) fn tick(&mut self, workspace: &mut Workspace, is_held: bool, has_menu: bool, has_pin: bool) {
         if !applies(workspace) {
             return self.reset();
         }
@@ -214,9 +214,9 @@ impl Trade {
         }
         let may_follow = !is_held && !workspace.clock.rebuilding;
         loop {
-            let snapshot = Some((workspace.runs[Side::A].account.snapshot, workspace.page.mode.has_pin));
+            let snapshot = Some((workspace.runs[Side::A].account.snapshot, has_pin));
             if may_follow && std::mem::replace(&mut self.snapshot, snapshot) != snapshot {
-                self.follow(workspace);
+                self.follow(workspace, has_pin);
             }
             if !self.advance(workspace, may_follow && (has_menu || is_in_settings)) {
                 return;
@@ -226,7 +226,7 @@ impl Trade {
     }
 
     /// Starts new trials if the situation has changed, and chooses the offer.
-    fn follow(&mut self, workspace: &mut Workspace) {
+    fn follow(&mut self, workspace: &mut Workspace, has_pin: bool) {
         let run = &workspace.runs[Side::A];
         if let Some(linked) = self.linked.take() {
             self.designs = Designs::of_link(run, &linked.code, &linked.period);
@@ -259,7 +259,7 @@ impl Trade {
         }
         let mut goals = self.goals(run);
         // These two buttons would take over the experiment that the pinned slider is for.
-        goals.retain(|goal| !(workspace.page.mode.has_pin && matches!(goal, Goal::Speed | Goal::Throughput)));
+        goals.retain(|goal| !(has_pin && matches!(goal, Goal::Speed | Goal::Throughput)));
         let situation = Situation::of(workspace, self.designs.as_ref().map(|designs| designs.period), &goals);
         if situation.as_ref() != self.search.as_ref().map(|search| &search.situation) {
             self.search = situation.map(Search::new);

@@ -20,7 +20,7 @@ pub(crate) fn open_by_id(workspace: &mut Workspace, id: &str) {
     match examples::ALL.iter().position(|example| example.id == id) {
         Some(number) => {
             load(workspace, number);
-            workspace.page.mode.assignment = None;
+            workspace.page.restrictions.assignment = None;
         }
         None => {
             workspace.out.notify(Tone::Bad, texts::no_such_example(id.chars().take(60).collect::<String>()));

@@ -134,7 +134,7 @@ impl Follow {
         }
         let open = self.open.get_or_insert_default();
         // “Next request” and a presentation's button keep the focus, so that they can be pressed again.
-        let is_of_slide = workspace.page.mode.is_presenting && matches!(choice, Choice::Linked(_));
+        let is_of_slide = workspace.page.restrictions.is_presenting && matches!(choice, Choice::Linked(_));
         if choice != Choice::Next && !is_of_slide {
             workspace.out.push(Effect::Show("follow"));
         }

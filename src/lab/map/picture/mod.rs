@@ -234,10 +234,11 @@ impl Map<'_> {
         let is_plain =
             self.hides_results() || self.run.is_guided || self.shows_requests() || self.state.is_still;
         // Its time would be a third number beside the two of the table.
-        let has_table = self.workspace.page.mode.has_table && !self.state.is_dragging();
+        let has_table = self.has_table && !self.state.is_dragging();
         links::links(
             *self,
-            self.workspace.page.mode.scene.shows_limit || !is_plain && !has_table && !self.has_problem(),
+            self.workspace.page.restrictions.scene.shows_limit
+                || !is_plain && !has_table && !self.has_problem(),
         )
     }
 }

@@ -219,7 +219,7 @@ impl<'a> Map<'a> {
         };
         let results: Vec<_> = before.into_iter().chain(last).map(result).collect();
         let looks = || results.iter().flat_map(|(_, tiles)| tiles).map(|tile| tile.look);
-        let (mut buttons, scene) = (buttons(run, values, client), &self.workspace.page.mode.scene);
+        let (mut buttons, scene) = (buttons(run, values, client), &self.workspace.page.restrictions.scene);
         buttons.retain(|(_, call)| {
             !run.is_guided || scene.allows_gestures || scene.requests.contains(&(client, *call))
         });

@@ -117,6 +117,7 @@ pub(crate) fn status(
     workspace: &mut Workspace,
     side: Side,
     map: &MapState,
+    has_table: bool,
     election: Option<String>,
 ) -> Option<Status> {
     if !workspace.shows_results(side) {
@@ -125,7 +126,7 @@ pub(crate) fn status(
     if workspace.runs[side].script_error().is_some() {
         return Some(Status::new(Tone::Failed, texts::SCRIPT_HAS_FAILED));
     }
-    let present = present(workspace, side, map, election);
+    let present = present(workspace, side, map, has_table, election);
     let run = &workspace.runs[side];
     let damage = damage::status(run);
     let why = damage.as_ref().unwrap_or(&present).why;
@@ -166,7 +167,13 @@ fn with_present(mut damage: Status, problem: Option<String>, present: Status) ->
 }
 
 /// The state of the service, apart from any damage.
-fn present(workspace: &mut Workspace, side: Side, map: &MapState, election: Option<String>) -> Status {
+fn present(
+    workspace: &mut Workspace,
+    side: Side,
+    map: &MapState,
+    has_table: bool,
+    election: Option<String>,
+) -> Status {
     let (run, code) = (&workspace.runs[side], SHARDING.get());
     let (worst, faults) = (run.account.present(), Faults::now(run));
     let (problem, stale) =
@@ -211,15 +218,14 @@ fn present(workspace: &mut Workspace, side: Side, map: &MapState, election: Opti
             let is_after_drag = map.read(workspace).recent_drag().is_some();
             match pause::status(&mut workspace.runs[side]).filter(|_| !is_after_drag) {
                 Some(pause) => pause.over(trouble),
-                None => trouble.unwrap_or_else(|| without_trouble(workspace, side, map)),
+                None => trouble.unwrap_or_else(|| without_trouble(workspace, side, map, has_table)),
             }
         }
     }
 }
 
-fn without_trouble(workspace: &Workspace, side: Side, map: &MapState) -> Status {
+fn without_trouble(workspace: &Workspace, side: Side, map: &MapState, has_table: bool) -> Status {
     let (run, map, code) = (&workspace.runs[side], map.read(workspace), SHARDING.get());
-    let has_table = workspace.page.mode.has_table;
     if let Some(invitation) = invitation(workspace).filter(|_| map.drag().is_none() && !has_table) {
         return match code.and_then(|code| (code.scans)(run)) {
             Some(scans) => Status::new(Tone::Plain, scans).and(&invitation.text),

@@ -53,7 +53,7 @@ fn last_seconds(lab: &mut Lab) -> Reading {
 }
 
 fn caption(lab: &mut Lab) -> String {
-    plain(&status(&mut lab.workspace, Side::A, &lab.maps[Side::A], None).unwrap().text)
+    plain(&status(&mut lab.workspace, Side::A, &lab.maps[Side::A], false, None).unwrap().text)
 }
 
 #[test]

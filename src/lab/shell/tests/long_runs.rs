@@ -24,7 +24,7 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     let mut lab = page(&format!("#/lab/{}", session.link().expect("short")));
     play_on(&mut lab, 2_000);
     let arrows = |lab: &mut Lab| {
-        lab.update_diagram(Side::A);
+        lab.inspect.update_diagram(&lab.workspace, Side::A);
         let (recording, view) = lab.inspect.views[Side::A].spacetime.shown().expect("recorded");
         view.arrows(recording).map(|message| message.id).collect::<Vec<_>>()
     };

@@ -180,7 +180,7 @@ fn no_action_waits_for_a_link_that_is_a_day_into_the_run() {
         assert!(lab.clock().rebuilding && events(&lab) - before <= MOST_EVENTS, "action {number}");
     }
     assert!(has_notice(&lab, "still being replayed"));
-    lab.update_diagram(Side::A);
+    lab.inspect.update_diagram(&lab.workspace, Side::A);
     let (recording, _) = lab.inspect.views[Side::A].spacetime.shown().expect("it was recorded");
     assert!(recording.to <= lab.run(Side::A).session.now());
 }

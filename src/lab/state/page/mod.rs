@@ -57,7 +57,9 @@ pub struct Page {
     /// The open tool panel.
     pub panel: Option<Panel>,
     pub panel_height: PanelHeight,
-    pub(crate) mode: Mode,
+    /// The open view, which the run's address carries.
+    pub(crate) view: Suffix,
+    pub(crate) restrictions: Restrictions,
 }
 
 type CheckRules = fn(&Terms, &Scenario, Scenario) -> Result<Scenario, String>;
@@ -78,20 +80,14 @@ pub(crate) struct SceneMode {
     pub(crate) requests: Vec<(ClientId, Call)>,
 }
 
-/// Restrictions that one feature puts on the others. They read them here, so that they don't depend on that feature.
+/// What a presentation, a scene or an assignment hides or forbids. Only `teach` imposes them, and all other folders obey them.
 #[derive(Default)]
-pub(crate) struct Mode {
+pub(crate) struct Restrictions {
     pub(crate) is_presenting: bool,
     /// A class is still predicting the result.
     pub(crate) hides_results: bool,
     pub(crate) slide: SlideMode,
     pub(crate) scene: SceneMode,
-    /// The table of two designs is open, so the headline is about that.
-    pub(crate) has_table: bool,
-    /// A pinned setting has taken the place of the load's controls.
-    pub(crate) has_pin: bool,
-    /// The open view, which the run's address carries.
-    pub(crate) view: Suffix,
     /// The code of the open assignment.
     pub(crate) assignment: Option<String>,
     /// Its terms and its starting cluster, if it is a design.
@@ -115,23 +111,27 @@ pub(crate) struct SlideMode {
 impl Page {
     /// Whether this is the lab with its tabs, and not a presentation, an embed or a guided scene.
     pub fn has_tools(&self) -> bool {
-        self.route.is_lab() && !self.mode.is_presenting
+        self.route.is_lab() && !self.restrictions.is_presenting
     }
 
     /// Whether the user controls playback, as in the lab and in an embed. A scene or a presentation has its own stops.
     pub(crate) fn has_free_playback(&self) -> bool {
-        (self.route.is_lab() || self.route.is_embed()) && !self.mode.is_presenting
+        (self.route.is_lab() || self.route.is_embed()) && !self.restrictions.is_presenting
     }
 
     /// Otherwise a scene accepts only the gestures that it is waiting for.
     pub(crate) fn allows_gestures(&self) -> bool {
-        !self.route.is_chapter() || self.mode.scene.allows_gestures
+        !self.route.is_chapter() || self.restrictions.scene.allows_gestures
     }
 
     /// A scene offers no menu whose entries it would all refuse.
     pub(crate) fn has_menu(&self, target: Target) -> bool {
         self.allows_gestures()
-            || self.mode.scene.crashable_node.is_some_and(|node| target == Target::Endpoint(node.into()))
+            || self
+                .restrictions
+                .scene
+                .crashable_node
+                .is_some_and(|node| target == Target::Endpoint(node.into()))
     }
 
     pub fn shows_all_controls(&self) -> bool {
@@ -140,7 +140,7 @@ impl Page {
 
     /// The code of the open assignment. Assignments are shown only in the lab, or on the page of a puzzle or an exercise.
     pub(crate) fn assignment(&self) -> Option<&str> {
-        self.mode.assignment.as_deref().filter(|_| self.route.is_lab() || self.route.is_task_page())
+        self.restrictions.assignment.as_deref().filter(|_| self.route.is_lab() || self.route.is_task_page())
     }
 
     /// Whether one of the instructor's two panels is open.
@@ -150,13 +150,13 @@ impl Page {
 
     /// The terms and the starting cluster that limit a student's changes. A lecturer who sets up or presents isn't limited.
     pub(crate) fn rules(&self) -> Option<&(Terms, Scenario)> {
-        let applies = self.assignment().is_some() && !self.is_teaching() && !self.mode.is_presenting;
-        self.mode.rules.as_ref().filter(|_| applies)
+        let applies = self.assignment().is_some() && !self.is_teaching() && !self.restrictions.is_presenting;
+        self.restrictions.rules.as_ref().filter(|_| applies)
     }
 
     /// The cluster that the students of the open assignment start with.
     pub fn assignment_start(&self) -> Option<&Scenario> {
-        self.mode.rules.as_ref().map(|(_, start)| start)
+        self.restrictions.rules.as_ref().map(|(_, start)| start)
     }
 
     pub fn forbids(&self, permission: Permission) -> bool {

@@ -20,7 +20,7 @@ const WORDS_UP_TO_MS: u64 = 50;
 pub fn is_shown(workspace: &Workspace, side: Side, pointed: Option<MessageId>) -> bool {
     let run = &workspace.runs[side];
     let has_news = workspace.clock.rebuilding || run.bookmark_here().is_some() || pointed.is_some();
-    !workspace.page.mode.is_presenting
+    !workspace.page.restrictions.is_presenting
         && (workspace.page.shows_all_controls() || !workspace.clock.playing && has_news)
 }
 

@@ -57,7 +57,8 @@ impl Workspace {
     /// Performs an action as part of the current undo group.
     pub(crate) fn act_in_group(&mut self, side: Side, reach: Reach, action: Action) -> bool {
         let is_invited = |site| self.runs[side].moved_site(&action) == Some(site);
-        if !self.page.allows_gestures() && !self.page.mode.scene.movable_site.is_some_and(is_invited) {
+        if !self.page.allows_gestures() && !self.page.restrictions.scene.movable_site.is_some_and(is_invited)
+        {
             self.events.push(Event::Blocked(action));
             return false;
         }

@@ -9,6 +9,7 @@ pub mod branches;
 pub mod clock;
 pub(crate) mod earlier_step;
 pub mod editing;
+mod linked_view;
 pub mod links;
 pub mod locks;
 mod lockstep;
@@ -83,6 +84,32 @@ pub(crate) enum Event {
     ReplicaDropped { side: Side, key: Key, from: NodeId, to: NodeId },
 }
 
+impl Event {
+    /// The side that has a different run now.
+    pub(crate) fn replaced(&self) -> Option<Side> {
+        match self {
+            Self::Replaced => Some(Side::A),
+            Self::ComparisonStarted => Some(Side::B),
+            _ => None,
+        }
+    }
+
+    /// The side whose run has a different past, if that run is still open.
+    pub(crate) fn rewritten(&self, runs: &Runs) -> Option<Side> {
+        let side = match self {
+            Self::Rewritten(side) => *side,
+            Self::ComparisonStarted => Side::B,
+            _ => return None,
+        };
+        runs.sides().contains(&side).then_some(side)
+    }
+
+    /// Whether the user is now looking at something else: another run, a second one, or another page.
+    pub(crate) fn changes_subject(&self) -> bool {
+        matches!(self, Self::Replaced | Self::ComparisonStarted | Self::Navigated)
+    }
+}
+
 pub struct Workspace {
     pub runs: Runs,
     pub clock: Clock,
@@ -154,19 +181,20 @@ impl Workspace {
     /// Whether the page may show what a fault has done. It may not before a class has predicted it, in a guided scene,
     /// or from the viewpoint of one node.
     pub fn shows_results(&self, side: Side) -> bool {
-        !(self.page.mode.hides_results || self.page.route.is_chapter()) && self.runs[side].viewpoint.is_none()
+        !(self.page.restrictions.hides_results || self.page.route.is_chapter())
+            && self.runs[side].viewpoint.is_none()
     }
 
     /// Whether the map may draw elections, logs and repairs.
     pub(crate) fn shows_recovery(&self, side: Side) -> bool {
-        self.shows_results(side) || self.page.mode.scene.watches_key && self.is_watching()
+        self.shows_results(side) || self.page.restrictions.scene.watches_key && self.is_watching()
     }
 
     /// Whether the page has the load's controls and the throughput meter.
     pub fn shows_load(&self) -> bool {
         let is_needed = || self.runs.sides().iter().any(|side| self.runs[*side].is_about_load());
         // Their appearance would give away a result that a class is predicting.
-        !(self.page.route.is_chapter() || self.page.mode.hides_results)
+        !(self.page.route.is_chapter() || self.page.restrictions.hides_results)
             && self.runs[Side::A].load_view.asked.unwrap_or_else(is_needed)
     }
 
@@ -182,7 +210,7 @@ impl Workspace {
 
     /// A trace is a result, and its view needs the lab's own layout with a single map.
     pub fn can_follow_requests(&self) -> bool {
-        let has_map = self.page.route.is_lab() && !self.page.mode.slide.hides_map;
+        let has_map = self.page.route.is_lab() && !self.page.restrictions.slide.hides_map;
         has_map && !self.runs.is_comparing() && self.shows_results(Side::A)
     }
 

@@ -32,8 +32,8 @@ impl Workspace {
         let can_show =
             |side: &Side| self.runs[*side].can_be_watched() && self.runs[*side].viewpoint.is_none();
         (self.page.has_free_playback()
-            || self.page.mode.slide.watches_key
-            || self.page.mode.scene.watches_key)
+            || self.page.restrictions.slide.watches_key
+            || self.page.restrictions.scene.watches_key)
             && self.runs.sides().iter().all(can_show)
     }
 

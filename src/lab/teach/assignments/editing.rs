@@ -23,7 +23,7 @@ impl Assignments {
         change(&mut self.assignment.terms);
         // An edit makes a new link, on which no grade depends yet.
         exercises::update_tests(&mut self.assignment);
-        if let Some(code) = workspace.page.mode.assignment.clone() {
+        if let Some(code) = workspace.page.restrictions.assignment.clone() {
             let (from, to) = (Work::Assignment(code), Work::Assignment(self.assignment.code()));
             let field = (self.assignment.terms.words != words).then_some((0, 0));
             workspace.out.report_edit(Edit { from, to, field });
@@ -57,7 +57,7 @@ impl Assignments {
 
     /// Whether the cluster on the map isn't the one that students start with.
     pub fn has_other_cluster(&self, workspace: &Workspace) -> bool {
-        let start = workspace.page.mode.rules.as_ref().map(|(_, start)| start);
+        let start = workspace.page.restrictions.rules.as_ref().map(|(_, start)| start);
         start
             .is_some_and(|start| *start != settled(workspace.runs[Side::A].session.scenario().clone(), false))
     }

@@ -200,6 +200,12 @@ impl Assignments {
     }
 }
 
+/// Like [`show`], and scrolls to the submissions.
+pub(crate) fn open(workspace: &mut Workspace) {
+    show(workspace);
+    workspace.out.push(Effect::Show("grading"));
+}
+
 /// Opens the grading panel in place of the map, because a class needs the room.
 pub fn show(workspace: &mut Workspace) {
     workspace.page.panel = Some(Panel::GRADING);

@@ -109,13 +109,13 @@ impl Assignments {
         is_restored: bool,
     ) {
         // Undo may lead to an earlier attempt, but not to a run from outside the assignment, or to a student's submission.
-        let is_next_attempt = workspace.page.mode.assignment.take().is_some_and(|open| open == code)
+        let is_next_attempt = workspace.page.restrictions.assignment.take().is_some_and(|open| open == code)
             && !self.shows_submission();
         let assignment = match self.read(code, run.is_none()) {
             Ok(assignment) => assignment,
             Err(why) => return workspace.out.notify(Tone::Bad, texts::link_unreadable(why)),
         };
-        (workspace.page.mode.puzzle_run, self.is_puzzle_loading) = (None, false);
+        (workspace.page.restrictions.puzzle_run, self.is_puzzle_loading) = (None, false);
         self.openings += 1;
         (self.sent, self.shown_test) = (None, None);
         if self.challenge.is_some() && (!is_next_attempt || workspace.page.is_teaching()) {
@@ -193,9 +193,10 @@ impl Assignments {
     fn publish(&mut self, workspace: &mut Workspace) {
         self.revision += 1;
         let start = decode(&self.assignment.start).ok();
-        workspace.page.mode.rules = start.map(|start| (self.assignment.terms.clone(), start.scenario));
-        workspace.page.mode.check_rules = Some(admitted);
-        workspace.page.mode.assignment = Some(self.code());
+        workspace.page.restrictions.rules =
+            start.map(|start| (self.assignment.terms.clone(), start.scenario));
+        workspace.page.restrictions.check_rules = Some(admitted);
+        workspace.page.restrictions.assignment = Some(self.code());
         let outage = Outage::of(&self.assignment.terms).ok().flatten();
         self.outage_steps = outage.map(|outage| outage.in_words()).unwrap_or_default();
     }
@@ -213,7 +214,7 @@ impl Assignments {
         if let Some(options) = self.stored_options() {
             self.options = options;
         }
-        if workspace.page.mode.assignment.is_some() && self.stored_submissions().is_some() {
+        if workspace.page.restrictions.assignment.is_some() && self.stored_submissions().is_some() {
             grading::show(workspace);
         }
     }
@@ -223,7 +224,7 @@ impl Assignments {
         let out = &mut workspace.out;
         self.sent = None;
         self.submit(out, Batch::Guesses, 0, Vec::new());
-        match &workspace.page.mode.puzzle_run {
+        match &workspace.page.restrictions.puzzle_run {
             Some(link) => self.grade_own(out, link),
             None => self.submit(out, Batch::Own, 0, Vec::new()),
         }

@@ -98,7 +98,9 @@ fn own_move(run: &Run) -> Option<&Action> {
 
 /// A dragged site stays where the user has put it.
 pub(super) fn keep_own_move(workspace: &Workspace, actions: &mut Vec<StepAction>) {
-    if workspace.page.mode.scene.movable_site.is_some() && own_move(&workspace.runs[Side::A]).is_some() {
+    if workspace.page.restrictions.scene.movable_site.is_some()
+        && own_move(&workspace.runs[Side::A]).is_some()
+    {
         actions.retain(|action| !matches!(action, StepAction::Do(action) if is_site_move(action)));
     }
 }

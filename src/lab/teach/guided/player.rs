@@ -54,7 +54,7 @@ impl Guided {
     fn open_fetched(&mut self, workspace: &mut Workspace, slug: Option<&str>) {
         if let Some(id) = slug.filter(|id| self.has_moved(id)) {
             // A presentation shows that page in a frame instead.
-            if !workspace.page.mode.is_presenting {
+            if !workspace.page.restrictions.is_presenting {
                 workspace.out.push(Effect::OpenScenePage(id.to_owned()));
             }
             return;
@@ -69,7 +69,7 @@ impl Guided {
             self.current(workspace).is_some_and(|(scene, guide)| !guide.dialogue(scene).is_over())
         };
         // A class always sees a scene from its beginning, and a finished scene starts again.
-        if workspace.page.mode.is_presenting
+        if workspace.page.restrictions.is_presenting
             || !(is_open || workspace.restore_latest(Some(&scene.slug)) && is_unfinished(workspace))
         {
             workspace.archive_run();
@@ -143,8 +143,8 @@ impl Guided {
             !scene.meters.is_empty() && guide.starts_at() == Time::ZERO
         };
         let is_whole = self.shown(workspace).is_some_and(is_whole);
-        workspace.page.mode.scene = self.mode(workspace);
-        if workspace.page.mode.scene.watches_key {
+        workspace.page.restrictions.scene = self.mode(workspace);
+        if workspace.page.restrictions.scene.watches_key {
             workspace.watch(workspace.runs[Side::A].session.scenario().seat.unwrap_or(Key::QUIET));
         }
         for &side in workspace.runs.sides() {

@@ -142,7 +142,7 @@ impl Present {
         }
         // The entry takes over the question that was asked about the run.
         let question = std::mem::take(&mut self.question);
-        let view = &workspace.page.mode.view;
+        let view = &workspace.page.view;
         let slide = workspace.own_route().and_then(|route| list::of_route(&route, view));
         let slide = slide.map(|slide| Slide { question, ..staging::staged(slide, workspace) });
         workspace.clock.playing = false;

@@ -88,7 +88,7 @@ impl Present {
         let Some(Draft::Of(old, index)) = self.draft.clone() else {
             return self.add_open_run(workspace, guided);
         };
-        let mut view = workspace.page.mode.view.without(&[STEP, LAST_STEP]);
+        let mut view = workspace.page.view.without(&[STEP, LAST_STEP]);
         // Whether a slide has steps is part of its timing, which it keeps.
         for name in [STEP, LAST_STEP] {
             link::of(&old).get(name).inspect(|step| view.add(name, step));

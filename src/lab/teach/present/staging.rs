@@ -137,7 +137,7 @@ mod tests {
             assert_eq!(class.teach.present.showing().change.as_ref(), Some(&saved.designs));
             assert_eq!(class.teach.present.asked_at(), last_fault.unwrap_or(lab.run(Side::A).session.now()));
             assert_eq!(class.run(Side::A).cut_links().next().is_some(), has_faults);
-            assert!(class.page().mode.slide.hides_load, "it would give the answer away");
+            assert!(class.page().restrictions.slide.hides_load, "it would give the answer away");
             reveal(&mut class);
             assert_eq!(table(&class).as_ref(), Some(&saved));
             assert!(!class.compare.trade.has_button());
@@ -157,7 +157,7 @@ mod tests {
         let crashed = lab.run(Side::A).session.now();
         lab.act(Action::Crash(NodeId(0)));
         play_on(&mut lab, 4_000);
-        until_idle(&mut lab, |lab| lab.open_steps(Start::Step(3)));
+        until_idle(&mut lab, |lab| lab.explain.open_steps(&mut lab.workspace, Start::Step(3)));
         let mut class = present(&mut lab);
         let place = |lab: &Lab| {
             (lab.explain.stepper.current().map(|(_, index)| index), lab.run(Side::A).session.now())

@@ -25,13 +25,13 @@ pub struct Embed {
 impl Embed {
     /// A diagram that has taken the map's place in the lab does so in the embed too.
     pub(super) fn of_open_view(page: &Page) -> Self {
-        let is_diagram = page.is_open(Panel::SPACE_TIME) && page.mode.view.get(FULL).is_some();
+        let is_diagram = page.is_open(Panel::SPACE_TIME) && page.view.get(FULL).is_some();
         Self { view: if is_diagram { Embedded::Diagram } else { Embedded::Map }, ..Self::default() }
     }
 
     /// A warning if the embed won't show the view that is open in the lab.
     pub fn omission(self, page: &Page) -> Option<&'static str> {
-        let has = |name| page.mode.view.get(name).is_some();
+        let has = |name| page.view.get(name).is_some();
         match page.panel.filter(|_| page.has_tools()) {
             _ if has(REQUEST) => Some(texts::EMBED_OMITS_REQUEST),
             Some(Panel::SPACE_TIME) => (self.view != Embedded::Diagram).then_some(texts::EMBED_OMITS_DIAGRAM),
@@ -73,7 +73,7 @@ impl Share {
             None => {
                 let route = Route::Embed(card.run.clone()?, card.embed.view);
                 let scenario = run.session.scenario();
-                let mut view = page.mode.view.for_embed();
+                let mut view = page.view.for_embed();
                 let has_subject = view.get(STEP).or(view.get(BEFORE)).is_some();
                 if has_recovery && card.embed.view == Embedded::Map && !has_subject {
                     view.add(STEP, &1);
@@ -101,16 +101,13 @@ pub fn whole_page(workspace: &Workspace) -> Option<String> {
     let page = &workspace.page;
     let route = match &page.route {
         // The pinned slider may have changed the run.
-        Route::Embed(..) if page.mode.has_pin => &workspace.own_route().ok()?,
+        Route::Embed(..) if page.view.get(PIN).is_some() => &workspace.own_route().ok()?,
         Route::Embed(code, _) => &Route::Run(code.clone()),
         route => route,
     };
     // The lab opens with the embed's table of two designs and its pinned setting.
-    let suffix = if page.route.is_embed() {
-        page.mode.view.only(&[BEFORE, PERIOD, PIN]).after("")
-    } else {
-        String::new()
-    };
+    let suffix =
+        if page.route.is_embed() { page.view.only(&[BEFORE, PERIOD, PIN]).after("") } else { String::new() };
     (page.is_embedded() && !page.is_part)
         .then(|| format!("{}{}{suffix}", page.base.trim_end_matches(EMBED_QUERY), route.print()))
 }

@@ -66,9 +66,9 @@ impl Card {
         };
         card.address = page.address(&route);
         card.address += &match route {
-            Route::Run(_) => page.mode.view.after(&Needs::of_run(session.scenario()).link_suffix()),
+            Route::Run(_) => page.view.after(&Needs::of_run(session.scenario()).link_suffix()),
             // A comparison waits for all modules anyway.
-            Route::Compare(..) => page.mode.view.after(""),
+            Route::Compare(..) => page.view.after(""),
             _ => String::new(),
         };
         let at = units::playhead(session.now());
@@ -143,7 +143,7 @@ impl Source {
     fn of(workspace: &Workspace) -> Self {
         Self {
             edit_revision: workspace.runs.edit_revision(),
-            view: workspace.page.mode.view.clone(),
+            view: workspace.page.view.clone(),
             paused_at: (!workspace.clock.playing).then(|| workspace.runs[Side::A].session.now()),
         }
     }

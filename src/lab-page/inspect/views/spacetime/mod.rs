@@ -46,14 +46,14 @@ pub(crate) fn Diagram(HandleProps { handle }: &HandleProps) -> Html {
         if is_first_render {
             lab.inspect.views[side].spacetime.open();
         }
-        lab.update_diagram(side);
-        lab.violation(side).unzip()
+        lab.inspect.update_diagram(&lab.workspace, side);
+        netsplit_lab::inspect::violation(&mut lab.workspace, side).unzip()
     });
     let (drawer, width) = (handle.clone(), *width);
     let draw = Callback::from(move |canvas| {
         drawer.look(|lab, side| {
             // The run may have moved on, if this is for a new size.
-            lab.update_diagram(side);
+            lab.inspect.update_diagram(&lab.workspace, side);
             lab.inspect.views[side].spacetime.picture(
                 &lab.workspace.runs[side],
                 canvas,
@@ -106,7 +106,7 @@ pub(crate) fn Diagram(HandleProps { handle }: &HandleProps) -> Html {
 fn take(lab: &mut Lab, side: Side, input: Input) {
     // Several inputs can come between two renders.
     if matches!(input, Input::Grab(_)) {
-        lab.update_diagram(side);
+        lab.inspect.update_diagram(&lab.workspace, side);
     }
     let (state, workspace) = (&mut lab.inspect.views[side].spacetime, &mut lab.workspace);
     match input {

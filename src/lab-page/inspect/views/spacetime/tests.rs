@@ -5,7 +5,7 @@ use super::*;
 #[test]
 fn a_selected_event_shows_its_causal_relations_and_its_edits() {
     let mut lab = crate::shell::tests::lab_at(400);
-    lab.update_diagram(Side::A);
+    lab.inspect.update_diagram(&lab.workspace, Side::A);
     let end = *lab.inspect.views[Side::A].spacetime.ends().last().expect("there are arrows");
     select(&mut lab, Side::A, Some(Selected::Event(end.event)));
     let before = lab.inspect.views[Side::A].spacetime.causality()[0].before;

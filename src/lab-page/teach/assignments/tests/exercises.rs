@@ -2,10 +2,10 @@
 
 use netsplit_gradebook::assignment::exercises::{FIRST, solution_link};
 use netsplit_gradebook::assignment::token::Token;
-use netsplit_lab::shell::Exit;
 use netsplit_lab::state::page::effect::Effect;
 use netsplit_lab::state::page::job_queue::JobQueue;
 use netsplit_lab::state::worker::{Report, Task};
+use netsplit_lab::teach::Exit;
 
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{TestWorkers, fresh, page, picture, values};

@@ -31,7 +31,11 @@ fn reloaded(lab: &Lab, stored: Option<String>) -> Lab {
     thread_local!(static STORED: RefCell<Option<String>> = const { RefCell::new(None) });
     STORED.set(stored);
     let mut lab = page(&lab.teach.assignments.route(None).print());
-    lab.apply(|lab| lab.load_storage(|key| STORED.with_borrow(Clone::clone).filter(|_| key == ANSWERS)));
+    lab.apply(|lab| {
+        lab.teach.load_storage(&mut lab.workspace, |key| {
+            STORED.with_borrow(Clone::clone).filter(|_| key == ANSWERS)
+        })
+    });
     lab.apply(|lab| lab.teach.assignments.recall_submissions(&mut lab.workspace));
     lab
 }

@@ -197,7 +197,7 @@ fn a_resize_that_drops_a_fault_and_an_assignment_get_no_table() {
     lab.act(Action::Crash(NodeId(2)));
     choose(&mut lab, Phrase::Nodes, "2");
     assert!(!lab.compare.trade.has_table());
-    lab.workspace.page.mode.assignment = Some(String::new());
+    lab.workspace.page.restrictions.assignment = Some(String::new());
     choose(&mut lab, Phrase::Replication, "raft");
     assert!(!lab.compare.trade.has_table());
 }

@@ -187,7 +187,11 @@ fn the_map_and_the_waterfall_agree_in_every_example_and_at_every_size() {
     let crowds = [9, 30].map(|nodes| ("cities", cities(r#"name = "quorum", r = 5, w = 5"#, SILENT, nodes)));
     let mut checked = 0;
     for (name, mut lab) in examples.chain(crowds) {
-        let Some(call) = lab.calls_for(lab.workspace.watched()).first().copied() else { continue };
+        let Some(call) =
+            crate::explain::following::calls_for(lab.run(Side::A), lab.workspace.watched()).first().copied()
+        else {
+            continue;
+        };
         lab.dispatch(To::A, &|lab, _| lab.send_and_follow(ADA, call));
         draw(&mut lab);
         let waterfall = Waterfall::of(lab.run(Side::A), trace(&lab), lab.explain.follow.route());

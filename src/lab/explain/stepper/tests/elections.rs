@@ -138,7 +138,7 @@ fn a_stale_read_has_steps_without_a_fault() {
 #[test]
 fn a_replay_stops_at_every_step_and_playing_or_a_gesture_closes_the_stepper() {
     let mut lab = five_cities(RAFT, CRASH);
-    does(&mut lab, |lab| lab.open_steps(Start::Replay));
+    does(&mut lab, |lab| lab.explain.open_steps(&mut lab.workspace, Start::Replay));
     let mut held_ms = 0;
     for _ in 0..300 {
         held_ms += if tallies(&lab) == ["3 of 5 votes"] { 100 } else { 0 };

@@ -65,7 +65,7 @@ fn no_cross_is_left_after_a_repair() {
         play_on(&mut lab, 3_000);
         assert!(crosses(&lab) > 0 && lab.act(repair));
         play_on(&mut lab, 1_000);
-        does(&mut lab, |lab| lab.open_steps(Start::Last));
+        does(&mut lab, |lab| lab.explain.open_steps(&mut lab.workspace, Start::Last));
         go_to(&mut lab, words);
         assert_eq!(crosses(&lab), 0, "{words}");
     }

@@ -141,7 +141,7 @@ fn every_step_is_true_however_the_playhead_got_there() {
                     checked.iter_mut().zip(check(&lab)).for_each(|(sum, count)| *sum += count);
                 }
             }
-            lab.apply(|lab| lab.open_steps(Start::First));
+            lab.apply(|lab| lab.explain.open_steps(&mut lab.workspace, Start::First));
             rounds += check_steps(&mut lab);
             lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
             settle(&mut lab);

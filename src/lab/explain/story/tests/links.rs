@@ -60,7 +60,7 @@ fn moment(lab: &Lab) -> Vec<(Time, u64)> {
 
 /// Replays until the run pauses. Returns the index of the current step in each frame of 100 ms.
 fn watch(lab: &mut Lab) -> Vec<usize> {
-    lab.dispatch(To::A, &|lab, _| lab.open_steps(Start::Replay));
+    lab.dispatch(To::A, &|lab, _| lab.explain.open_steps(&mut lab.workspace, Start::Replay));
     settle(lab);
     let mut played = Vec::new();
     while lab.clock().playing {

@@ -20,7 +20,7 @@ fn watch_repair(lab: &mut Lab) -> String {
     lab.workspace.clock.playing = true;
     for _ in 0..600 {
         lab.tick(50.0, &mut || true);
-        if lab.slowdown().is_some() {
+        if lab.explain.slowdown(&lab.workspace).is_some() {
             name = lab
                 .picture(Side::A)
                 .value_arrows

@@ -35,7 +35,7 @@ fn opened(file: &str, ms: u64) -> Lab {
     let mut lab = played(0);
     assert!(lab.load(text::parse(file).expect("valid")));
     play_on(&mut lab, ms);
-    lab.update_diagram(A);
+    lab.inspect.update_diagram(&lab.workspace, A);
     lab
 }
 
@@ -44,7 +44,7 @@ fn with(lab: &mut Lab, action: impl Fn(&mut SpaceTime, &mut crate::state::worksp
     lab.dispatch(crate::shell::To::A, &|lab, side| {
         action(&mut lab.inspect.views[side].spacetime, &mut lab.workspace);
     });
-    lab.update_diagram(A);
+    lab.inspect.update_diagram(&lab.workspace, A);
 }
 
 fn state(lab: &Lab) -> &SpaceTime {
@@ -182,12 +182,12 @@ fn a_diagram_that_has_followed_the_run_equals_a_fresh_one() {
     lab.act(Action::Slow(NodeId(1), 2));
     for _ in 0..20 {
         play_on(&mut lab, 10);
-        lab.update_diagram(A);
+        lab.inspect.update_diagram(&lab.workspace, A);
     }
     with(&mut lab, |state, _| state.hold_axis(true));
     let grown = arrows(&lab);
     lab.inspect.views[A].spacetime.invalidate();
-    lab.update_diagram(A);
+    lab.inspect.update_diagram(&lab.workspace, A);
     let ids =
         |arrows: &[Message]| arrows.iter().map(|message| (message.id, message.end())).collect::<Vec<_>>();
     assert!(!grown.is_empty());
@@ -211,7 +211,7 @@ fn a_diagram_that_has_turned_pages_addresses_messages_as_a_fresh_one_does() {
     };
     let turned = addresses(&lab);
     lab.inspect.views[A].spacetime.invalidate();
-    lab.update_diagram(A);
+    lab.inspect.update_diagram(&lab.workspace, A);
     assert!(!turned.is_empty());
     assert_eq!(turned, addresses(&lab));
 }
@@ -226,7 +226,7 @@ fn it_opens_on_the_last_messages_or_says_why_it_is_empty() {
     // Another run gets a window of its own length.
     assert!(lab.load(text::parse(RACE).expect("valid")));
     play_on(&mut lab, 20_000);
-    lab.update_diagram(A);
+    lab.inspect.update_diagram(&lab.workspace, A);
     assert!(arrows(&lab).is_empty() && length(&lab) < Span::from_ms(200));
     assert_eq!(note(&lab), crate::inspect::views::texts::NO_ARROWS);
 }

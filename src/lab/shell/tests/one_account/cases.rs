@@ -151,11 +151,15 @@ fn an_election_keeps_its_pace_during_a_request_and_one_skip_ends_both() {
     (lab.workspace.page.reduced_motion, lab.workspace.clock.stays_paused) = (false, false);
     lab.apply(|lab| lab.explain.watch.start(&mut lab.workspace));
     lab.act(Action::Crash(NodeId(0)));
-    let of_election = lab.slowdown();
+    let of_election = lab.explain.slowdown(&lab.workspace);
     lab.apply(|lab| lab.send_watched(ClientId(1), Call::Write { key: Key::QUIET, value: Value::FRESH }));
-    assert!(of_election.is_some() && lab.slowdown() == of_election, "{of_election:?}");
-    lab.apply(Lab::skip);
-    assert_eq!(lab.slowdown(), None);
+    assert!(of_election.is_some() && lab.explain.slowdown(&lab.workspace) == of_election, "{of_election:?}");
+    lab.apply(|lab| lab.explain.skip(&mut lab.workspace));
+    assert_eq!(lab.explain.slowdown(&lab.workspace), None);
     lab.apply(|lab| lab.send_watched(ClientId(2), Call::Read { key: Key::QUIET }));
-    assert_eq!(lab.slowdown().as_deref(), Some("20× slower"), "a later request is slowed down again");
+    assert_eq!(
+        lab.explain.slowdown(&lab.workspace).as_deref(),
+        Some("20× slower"),
+        "a later request is slowed down again"
+    );
 }

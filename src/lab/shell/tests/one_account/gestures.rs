@@ -216,7 +216,7 @@ fn watch(tab: &mut Tab, random: &mut Random) -> String {
             lab.explain.watch.stop(&mut lab.workspace);
         } else if lab.workspace.can_watch() && lab.run(Side::A).is_present(client.into()) {
             lab.explain.watch.start(&mut lab.workspace);
-            let calls = lab.calls_for(lab.workspace.watched());
+            let calls = crate::explain::following::calls_for(lab.run(Side::A), lab.workspace.watched());
             calls.get(which).into_iter().for_each(|call| lab.send_watched(client, *call));
         }
     });

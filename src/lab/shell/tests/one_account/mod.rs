@@ -56,7 +56,7 @@ impl Tally {
             .table(lab.run(Side::A))
             .filter(|table| !table.is_counting && !table.is_outdated);
         if let Some(table) =
-            table.filter(|table| lab.workspace.page.mode.has_table && self.table.as_ref() != Some(table))
+            table.filter(|table| lab.compare.has_table(&lab.workspace) && self.table.as_ref() != Some(table))
         {
             let finding = table::check(lab, &table);
             self.record(rules::TABLES_ARE_RIGHT, finding, &format!("{table:?}"), log);

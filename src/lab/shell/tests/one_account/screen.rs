@@ -186,7 +186,7 @@ impl Screen {
             tally: picture.tallies.first().map(|tally| tally.text.clone()).unwrap_or_default(),
             roles: picture.nodes.iter().map(|mark| mark.badge.clone()).collect(),
             shards: rows_of_shards.filter(|row| row.key.is_some()).cloned().collect(),
-            has_table: lab.workspace.page.mode.has_table,
+            has_table: lab.compare.has_table(&lab.workspace),
             is_watching: lab.workspace.is_watching(),
             shows_load: view.throughput.is_some(),
         }

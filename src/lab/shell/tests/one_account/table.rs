@@ -258,7 +258,7 @@ fn clearly_differ([old, new]: &[Recounted; 2]) -> bool {
 }
 
 pub(super) fn check(lab: &mut Lab, table: &Table) -> Finding {
-    let Some(code) = lab.workspace.page.mode.view.get(suffix::BEFORE) else {
+    let Some(code) = lab.workspace.page.view.get(suffix::BEFORE) else {
         return Finding::Violated("The link lacks the previous design.".to_owned());
     };
     let previous = link::decode(code).expect("the link is valid").scenario;

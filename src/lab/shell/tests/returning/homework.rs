@@ -11,11 +11,11 @@ use super::tab::{STORAGE, Tab, stored};
 use super::*;
 use crate::state::page::job_queue::JobQueue;
 use crate::state::page::panels::Panel;
-use crate::state::unfinished::{self, Kind};
 use crate::state::worker::{Task, Worker};
 use crate::state::workspace::saved_runs::StoredRuns;
 use crate::teach::assignments::grading::{self, ANSWERS, OPTIONS};
 use crate::teach::assignments::solving::DRAFT;
+use crate::teach::unfinished::{self, Kind};
 
 type Step = Box<dyn Fn(&mut Lab)>;
 

@@ -39,7 +39,7 @@ fn finish(scene: &Scene) -> (View, String) {
 
 /// The lab's diagram, drawn with its own view or with another.
 fn picture(lab: &mut Lab, other: Option<&View>) -> String {
-    lab.update_diagram(Side::A);
+    lab.inspect.update_diagram(&lab.workspace, Side::A);
     let (recording, view) = lab.inspect.views[Side::A].spacetime.shown().expect("it is recorded");
     draw(recording, other.unwrap_or(view), &Overlay::default(), Canvas::SLIDE).svg()
 }

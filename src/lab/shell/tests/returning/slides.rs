@@ -197,7 +197,7 @@ fn a_hot_shard_shows_its_skew_with_the_question_and_its_queue_at_the_reveal() {
     let bar = slide.design.sharding.bar(&slide.workspace, Side::A, SIZE.width).expect("it has ranges");
     let histogram = bar.histogram.expect("the keys are skewed");
     assert!(histogram.groups[0].columns[0].height > 0.0 && histogram.note.is_none());
-    assert!(slide.teach.present.is_detailed(&slide.workspace) && !slide.page().mode.slide.hides_load);
+    assert!(slide.teach.present.is_detailed(&slide.workspace) && !slide.page().restrictions.slide.hides_load);
     assert_reveals(&mut slide, &mut lab);
     assert!(slide.run(Side::A).load.nodes[0].refused > 0.0);
 }

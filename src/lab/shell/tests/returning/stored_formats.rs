@@ -5,8 +5,8 @@ use netsplit_scenario::{Scenario, link};
 use super::tab::{STORAGE, Tab};
 use super::*;
 use crate::state::page::outbox::{Offer, Tone};
-use crate::state::unfinished::Work;
 use crate::teach::present::list::{Kind, Slide};
+use crate::teach::unfinished::Work;
 
 const LINKS: &str = include_str!("../../../../../tests/stored/links.txt");
 const ADDRESSES: &str = include_str!("../../../../../tests/stored/addresses.txt");
@@ -113,14 +113,14 @@ fn stored_slides_and_unfinished_work_are_restored() {
     let list = ADDRESSES.lines().find(|line| line.starts_with("address list-4 ")).expect("it is there");
     assert_eq!(known.describe(&tab.lab), contents_after(list));
     assert!(tab.lab.workspace.out.notices().iter().any(|notice| notice.offer == Some(Offer::ContinueRun)));
-    let runs: Vec<_> = tab.lab.state.unfinished.runs().into_iter().cloned().collect();
+    let runs: Vec<_> = tab.lab.teach.unfinished.runs().into_iter().cloned().collect();
     let [comparison, run] = runs.try_into().expect("two entries");
     assert_eq!(run.summary, "Failover (3 steps)");
     continues(&mut tab, run, &["revision-1"]);
     continues(&mut tab, comparison, &["revision-9", "revision-17"]);
 
     let mut teacher = Tab::open("#/open/assignment");
-    let draft = teacher.lab.state.unfinished.offer().expect("a draft is offered").clone();
+    let draft = teacher.lab.teach.unfinished.offer().expect("a draft is offered").clone();
     continues(&mut teacher, draft, &["revision-11"]);
     let assignment = teacher.lab.assignment().expect("it is open").clone();
     assert_eq!((assignment.terms.words.as_str(), assignment.terms.goals.len()), ("Survive a crash.", 3));
@@ -130,9 +130,9 @@ fn stored_slides_and_unfinished_work_are_restored() {
         local_storage().find(|(key, _)| *key == "netsplit.unfinished").expect("it is there");
     let address = unfinished.split(' ').find(|word| word.starts_with("#/task/")).expect("it is there");
     let mut student = Tab::open(address.rsplit_once('/').expect("it has a run").0);
-    assert!(student.lab.state.unfinished.offer().is_none() && student.lab.state.unfinished.asks_name());
+    assert!(student.lab.teach.unfinished.offer().is_none() && student.lab.teach.unfinished.asks_name());
     student.enter_name("Ana Kovač");
-    let attempt = student.lab.state.unfinished.offer().expect("an attempt is offered").clone();
+    let attempt = student.lab.teach.unfinished.offer().expect("an attempt is offered").clone();
     continues(&mut student, attempt, &["revision-11"]);
     let typed = student.lab.teach.assignments.draft();
     assert_eq!(

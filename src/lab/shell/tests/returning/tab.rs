@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use super::*;
-use crate::state::unfinished::{STORED, STORED_NEW_RUN};
 use crate::state::workspace::saved_runs::{OPEN, StoredRuns};
+use crate::teach::unfinished::{STORED, STORED_NEW_RUN};
 
 thread_local! {
     /// The storage that all tabs of a test share.
@@ -97,7 +97,7 @@ impl Tab {
         let has_storage = self.has_storage;
         let effects = self.lab.dispatch(To::A, &|lab, _| {
             if has_storage {
-                lab.load_storage(stored);
+                lab.teach.load_storage(&mut lab.workspace, stored);
             }
             what(lab);
         });

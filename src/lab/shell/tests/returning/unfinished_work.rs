@@ -7,14 +7,15 @@ use netsplit_sim::ids::NodeId;
 
 use super::page;
 use super::tab::{STORAGE, Tab, stored};
-use crate::shell::texts::{PROGRESS_NOT_SAVED, SUBMISSIONS_NOT_SAVED};
-use crate::shell::{Exit, Lab};
+use crate::shell::Lab;
 use crate::state::page::effect::Effect;
 use crate::state::page::outbox::Offer;
 use crate::state::page::panels::Panel;
 use crate::state::run::side::Side;
-use crate::state::unfinished::STORED;
-use crate::state::unfinished::texts::{NO_ROOM, NOT_STORED};
+use crate::teach::Exit;
+use crate::teach::texts::{PROGRESS_NOT_SAVED, SUBMISSIONS_NOT_SAVED};
+use crate::teach::unfinished::STORED;
+use crate::teach::unfinished::texts::{NO_ROOM, NOT_STORED};
 use crate::{To, compare::side_by_side};
 
 impl Tab {
@@ -32,7 +33,7 @@ impl Tab {
     }
 
     fn continues(&mut self) {
-        let work = self.lab.state.unfinished.offer().expect("there is an offer").clone();
+        let work = self.lab.teach.unfinished.offer().expect("there is an offer").clone();
         self.does(|lab| lab.continue_work(&work));
     }
 
@@ -60,7 +61,7 @@ fn assignment(words: &str) -> String {
 /// The runs that a new tab can continue from this link, the latest first.
 fn attempts(link: &str) -> Vec<Scenario> {
     let tab = Tab::open(link);
-    let runs = tab.lab.state.unfinished.alternatives().into_iter().map(|work| page(&work.address));
+    let runs = tab.lab.teach.unfinished.alternatives().into_iter().map(|work| page(&work.address));
     runs.map(|lab| lab.run(Side::A).session.scenario().clone()).collect()
 }
 
@@ -68,7 +69,7 @@ fn attempts(link: &str) -> Vec<Scenario> {
 fn an_attempt_is_offered_with_its_explanation_and_only_for_its_own_assignment() {
     let link = assignment("First");
     let mut first = Tab::open(&link);
-    assert!(first.lab.state.unfinished.offer().is_none() && stored(STORED).is_none());
+    assert!(first.lab.teach.unfinished.offer().is_none() && stored(STORED).is_none());
     first.crash(0);
     let attempt = first.crash(1);
     first.does(|lab| {
@@ -76,14 +77,14 @@ fn an_attempt_is_offered_with_its_explanation_and_only_for_its_own_assignment() 
             .assignments
             .change_draft(&mut lab.workspace.out, |draft| draft.explanation = "Two down".to_owned());
     });
-    assert!(Tab::open(&assignment("Second")).lab.state.unfinished.offer().is_none());
+    assert!(Tab::open(&assignment("Second")).lab.teach.unfinished.offer().is_none());
 
     let mut later = Tab::open(&link);
     assert!(later.lab.teach.assignments.is_at_start(&later.lab.workspace));
     later.continues();
     assert_eq!(later.scenario(), attempt);
     assert_eq!(later.lab.teach.assignments.draft().explanation, "Two down");
-    assert!(later.lab.state.unfinished.offer().is_none() && later.lab.assignment().is_some());
+    assert!(later.lab.teach.unfinished.offer().is_none() && later.lab.assignment().is_some());
     let continued = later.crash(2);
     assert_eq!(attempts(&link), [continued]);
 }
@@ -105,12 +106,12 @@ fn an_attempt_with_a_name_is_hidden_until_that_name_is_entered() {
         // Another student finds the same run, and has a name that begins with Ana's.
         let mut anabel = Tab::open(&link);
         let sees_nothing = |tab: &Tab| {
-            let unfinished = &tab.lab.state.unfinished;
+            let unfinished = &tab.lab.teach.unfinished;
             unfinished.offer().is_none()
                 && unfinished.alternatives().is_empty()
                 && tab.lab.teach.assignments.draft().explanation.is_empty()
         };
-        assert!(sees_nothing(&anabel) && anabel.lab.state.unfinished.asks_name());
+        assert!(sees_nothing(&anabel) && anabel.lab.teach.unfinished.asks_name());
         assert_eq!(anabel.crash(0), attempt);
         anabel.enter_name("Anabel");
         anabel.crash(1);
@@ -118,7 +119,7 @@ fn an_attempt_with_a_name_is_hidden_until_that_name_is_entered() {
 
         let mut later = Tab::open(&link);
         later.enter_name("ana ");
-        assert_eq!(later.lab.state.unfinished.alternatives().len(), 1);
+        assert_eq!(later.lab.teach.unfinished.alternatives().len(), 1);
         later.continues();
         assert_eq!(
             (later.scenario(), later.lab.teach.assignments.draft()),
@@ -126,7 +127,7 @@ fn an_attempt_with_a_name_is_hidden_until_that_name_is_entered() {
         );
         later.crash(2);
         assert!(
-            later.lab.state.unfinished.alternatives().is_empty() && !later.lab.state.unfinished.asks_name()
+            later.lab.teach.unfinished.alternatives().is_empty() && !later.lab.teach.unfinished.asks_name()
         );
     }
 }
@@ -140,11 +141,11 @@ fn a_slip_or_a_fresh_start_keeps_the_earlier_attempt() {
     later.continues();
     assert_eq!(later.scenario(), attempt);
     later.does(Lab::start_over);
-    assert!(later.lab.state.unfinished.offer().is_some());
+    assert!(later.lab.teach.unfinished.offer().is_some());
     later.does(|lab| lab.workspace.undo());
-    assert!(later.scenario() == attempt && later.lab.state.unfinished.offer().is_none());
+    assert!(later.scenario() == attempt && later.lab.teach.unfinished.offer().is_none());
     later.does(Lab::start_over);
-    later.does(|lab| lab.state.unfinished.decline_offer());
+    later.does(|lab| lab.teach.unfinished.decline_offer());
     let fresh = later.crash(2);
     assert_eq!(attempts(&link), [fresh, attempt, slip]);
 }
@@ -198,7 +199,7 @@ fn a_puzzle_is_offered_again_and_starting_over_keeps_it() {
     report(&mut first, &edited);
     first.does(|lab| lab.teach.assignments.open_puzzle_run(&mut lab.workspace, None));
     report(&mut first, &start);
-    assert!(first.lab.state.unfinished.offer().is_some());
+    assert!(first.lab.teach.unfinished.offer().is_some());
 
     let mut later = Tab::open(&link);
     report(&mut later, &start);
@@ -222,7 +223,7 @@ fn a_draft_is_offered_for_a_new_assignment_and_is_no_attempt() {
     assert!(attempts(&teacher.lab.teach.assignments.route(None).print()).is_empty());
 
     let mut later = Tab::open("#/open/assignment");
-    assert_eq!(later.lab.state.unfinished.alternatives().len(), 1);
+    assert_eq!(later.lab.teach.unfinished.alternatives().len(), 1);
     later.continues();
     assert_eq!(later.lab.assignment(), teacher.lab.assignment());
     assert!(later.lab.page().is_open(Panel::ASSIGNMENT) && later.scenario() == map);
@@ -240,7 +241,7 @@ fn a_changed_run_is_offered_once_and_not_to_the_recipient_of_a_link() {
 
     let (mut second, third) = (Tab::open("#/lab"), Tab::open("#/lab"));
     assert!(second.offers(Offer::ContinueRun) && !third.offers(Offer::ContinueRun));
-    assert_eq!(third.lab.state.unfinished.runs().len(), 1);
+    assert_eq!(third.lab.teach.unfinished.runs().len(), 1);
     second.does(|lab| lab.accept(Offer::ContinueRun));
     assert!(second.scenario() == changed && second.lab.is_comparing());
 }
@@ -309,9 +310,9 @@ fn a_deleted_attempt_is_gone_for_all_tabs_until_undo_brings_it_back() {
     let link = assignment("Deleting");
     let [first, second] = [0, 1].map(|node| Tab::open(&link).crash(node));
     let mut tab = Tab::open(&link);
-    let latest = tab.lab.state.unfinished.offer().expect("there is an offer").clone();
-    tab.does(|lab| lab.state.unfinished.delete(&mut lab.workspace.out, &latest));
-    assert!(tab.lab.state.unfinished.offer().is_none() && tab.offers(Offer::Undo));
+    let latest = tab.lab.teach.unfinished.offer().expect("there is an offer").clone();
+    tab.does(|lab| lab.teach.unfinished.delete(&mut lab.workspace.out, &latest));
+    assert!(tab.lab.teach.unfinished.offer().is_none() && tab.offers(Offer::Undo));
     assert_eq!(attempts(&link), std::slice::from_ref(&first));
 
     let third = Tab::open(&link).crash(2);
@@ -325,11 +326,11 @@ fn a_deleted_attempt_is_gone_for_all_tabs_until_undo_brings_it_back() {
 fn a_deleted_run_comes_back_with_undo() {
     Tab::open("#/lab").crash(0);
     let mut tab = Tab::open("#/lab");
-    let run = tab.lab.state.unfinished.runs()[0].clone();
-    tab.does(|lab| lab.state.unfinished.delete(&mut lab.workspace.out, &run));
-    assert!(tab.lab.state.unfinished.runs().is_empty() && !tab.offers(Offer::ContinueRun));
+    let run = tab.lab.teach.unfinished.runs()[0].clone();
+    tab.does(|lab| lab.teach.unfinished.delete(&mut lab.workspace.out, &run));
+    assert!(tab.lab.teach.unfinished.runs().is_empty() && !tab.offers(Offer::ContinueRun));
     tab.does(|lab| lab.workspace.undo());
-    assert_eq!(tab.lab.state.unfinished.runs(), [&run]);
+    assert_eq!(tab.lab.teach.unfinished.runs(), [&run]);
 }
 
 #[test]
@@ -338,7 +339,7 @@ fn full_storage_is_reported_once_for_an_attempt_and_not_for_a_run() {
         tab.crash(node);
         tab.does(|lab| {
             lab.workspace.out.dismiss_all();
-            lab.state.unfinished.report_not_stored(&mut lab.workspace.out);
+            lab.teach.unfinished.report_not_stored(&mut lab.workspace.out);
         });
         tab.lab.workspace.out.notices().iter().any(|notice| notice.text == NOT_STORED)
     };
@@ -363,7 +364,7 @@ fn warns_when_full(lab: &mut Lab, warning: &str, action: impl Fn(&mut Lab)) -> b
     lab.workspace.out.dismiss_all();
     for effect in lab.dispatch(To::A, &|lab, _| action(lab)) {
         if let Effect::Store(key, _) = effect {
-            lab.report_not_stored(key);
+            lab.teach.report_not_stored(&mut lab.workspace, key);
         }
     }
     lab.workspace.out.notices().iter().any(|notice| notice.text == warning)
@@ -374,7 +375,7 @@ fn full_storage_is_reported_for_a_level_but_not_in_a_presentation() {
     let win = |lab: &mut Lab| lab.teach.guided.record_played(&mut lab.workspace.out, "level.shop".to_owned());
     for is_presenting in [false, true] {
         let mut lab = page("#/challenge/shop");
-        lab.workspace.page.mode.is_presenting = is_presenting;
+        lab.workspace.page.restrictions.is_presenting = is_presenting;
         assert_eq!(warns_when_full(&mut lab, PROGRESS_NOT_SAVED, win), !is_presenting);
     }
 }

@@ -144,7 +144,7 @@ impl Workspace {
         let (_, Edit { from, mut to, .. }) = self.history.edits[direction as usize].remove(index);
         // A puzzle's diagram keeps its own moves, so its run may have changed without a step.
         if let Work::Puzzle { run, .. } = &mut to {
-            run.clone_from(&self.page.mode.puzzle_run);
+            run.clone_from(&self.page.restrictions.puzzle_run);
         }
         let reverse = Edit { from: to, to: from, field: None };
         self.events.push(Event::Reverted(Box::new(reverse.clone())));

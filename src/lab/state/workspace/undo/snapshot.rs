@@ -50,7 +50,7 @@ impl Workspace {
             branches: self.branches.clone(),
             example: self.example,
             speed: self.clock.speed,
-            assignment: self.page.mode.assignment.clone(),
+            assignment: self.page.restrictions.assignment.clone(),
         })
     }
 
@@ -66,8 +66,8 @@ impl Workspace {
         }
         (self.example, self.clock.speed) = (snapshot.example, snapshot.speed);
         // An open assignment has its own steps, so it changes here only if the runs had closed it.
-        if snapshot.assignment.is_some() != self.page.mode.assignment.is_some() {
-            self.page.mode.assignment.clone_from(&snapshot.assignment);
+        if snapshot.assignment.is_some() != self.page.restrictions.assignment.is_some() {
+            self.page.restrictions.assignment.clone_from(&snapshot.assignment);
             self.events.extend(snapshot.assignment.clone().map(Event::AssignmentReopened));
         }
         self.resume(FIRST_SEEK);

@@ -32,7 +32,7 @@ impl Present {
 
     /// Presents the open run.
     pub fn start(&mut self, workspace: &mut Workspace) {
-        self.start_with(workspace, workspace.page.mode.view.clone());
+        self.start_with(workspace, workspace.page.view.clone());
     }
 
     fn start_with(&mut self, workspace: &mut Workspace, view: Suffix) {
@@ -44,7 +44,7 @@ impl Present {
 
     fn switch_on(&mut self, workspace: &mut Workspace, audience: Audience) {
         workspace.clear_screen();
-        workspace.page.mode.is_presenting = true;
+        workspace.page.restrictions.is_presenting = true;
         workspace.clock.playing = false;
         workspace.page.panel = None;
         self.set_preparing(false);
@@ -60,7 +60,7 @@ impl Present {
             return;
         }
         (self.blank, self.shared) = (false, None);
-        workspace.page.mode.is_presenting = false;
+        workspace.page.restrictions.is_presenting = false;
         workspace.clock.playing = false;
         self.store_screen(&mut workspace.out);
         workspace.out.push(Effect::Projector(false));
@@ -108,7 +108,7 @@ impl Present {
         if let Some(last) = list.len().checked_sub(1) {
             (self.is_from_link, self.expanded) = (list::write(&list) != self.stored, None);
             self.list = list;
-            workspace.page.mode.assignment = None;
+            workspace.page.restrictions.assignment = None;
             self.switch_on(workspace, audience);
             self.show_entry(workspace, guided, index.min(last), Step::Hidden);
         } else {
@@ -202,7 +202,7 @@ impl Present {
     }
 
     /// Called once per frame. A revealed run that is changed live plays on freely, since its bookmarks don't apply to it.
-    pub(crate) fn tick(&mut self, workspace: &mut Workspace) {
+    pub(crate) fn tick(&mut self, workspace: &mut Workspace, has_pin: bool) {
         let now_ms = workspace.clock.clock_ms;
         if self.showing.bets_until_ms.take_if(|until| *until <= now_ms).is_some() {
             workspace.out.announce(texts::ASK_FOR_PREDICTIONS);
@@ -215,9 +215,7 @@ impl Present {
             self.showing.is_live = true;
             // The pinned slider adds no event, and its table needs the same events in both designs.
             let steps = workspace.runs[Side::A].session.scenario().script.len();
-            if workspace.page.mode.has_pin
-                && self.showing.planned.as_ref().is_some_and(|plan| steps <= plan.script.len())
-            {
+            if has_pin && self.showing.planned.as_ref().is_some_and(|plan| steps <= plan.script.len()) {
                 return;
             }
             for &side in workspace.runs.sides() {

@@ -108,7 +108,7 @@ fn next_goes_through_the_folded_part_of_a_long_list() {
         let leader = lab.run(Side::A).leader().unwrap();
         after(&mut lab, &[(Action::Crash(leader), 2_500), (Action::Restart(leader), 500)]);
     }
-    lab.apply(|lab| lab.open_steps(Start::First));
+    lab.apply(|lab| lab.explain.open_steps(&mut lab.workspace, Start::First));
     wait_for_steps(&mut lab);
     assert!(lab.explain.stepper.current().unwrap().0.stops.iter().any(|stop| stop.is_folded));
     assert_in_order(&walk(&mut lab), &["crashed", "was elected", "restarted"].repeat(4));

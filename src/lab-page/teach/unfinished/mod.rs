@@ -2,7 +2,7 @@
 
 pub(crate) mod texts;
 
-use netsplit_lab::state::unfinished::{Kind, Work};
+use netsplit_lab::teach::unfinished::{Kind, Work};
 
 use crate::state::widgets::buttons::press;
 use crate::state::widgets::fields::words_field;
@@ -11,7 +11,7 @@ use crate::state::widgets::prelude::*;
 
 pub(crate) fn offer_bar(handle: &Handle) -> Html {
     let lab = &*handle.read();
-    let (offer, asks_name) = (lab.state.unfinished.offer(), lab.state.unfinished.asks_name());
+    let (offer, asks_name) = (lab.teach.unfinished.offer(), lab.teach.unfinished.asks_name());
     if offer.is_none() && !asks_name {
         return Html::default();
     }
@@ -33,14 +33,14 @@ pub(crate) fn offer_bar(handle: &Handle) -> Html {
                 <p><b>{ says }</b>{ " " }<span>{ summary(lab, work) }</span></p>
                 <button type="button" class="primary" data-control={control} onclick={resume(handle, work)}>{ label }</button>
             }
-            { press("start-afresh", texts::START_AFRESH, handle.press(|lab, _| lab.state.unfinished.decline_offer())) }
+            { press("start-afresh", texts::START_AFRESH, handle.press(|lab, _| lab.teach.unfinished.decline_offer())) }
         </section>
     }
 }
 
 /// The other attempts on the student's card, or the other drafts in the teacher's panel.
 pub(crate) fn alternatives(lab: &Lab, handle: &Handle) -> Html {
-    let works = lab.state.unfinished.alternatives();
+    let works = lab.teach.unfinished.alternatives();
     let title = match works.first().map(|work| work.kind) {
         Some(Kind::Attempt) => texts::other_attempts(works.len()),
         Some(Kind::Draft) => texts::other_drafts(works.len()),
@@ -57,7 +57,7 @@ pub(crate) fn alternatives(lab: &Lab, handle: &Handle) -> Html {
 /// A part of the header's menu, which closes when a run is chosen.
 pub(crate) fn changed_runs(handle: &Handle) -> Html {
     let lab = &*handle.read();
-    let runs = lab.state.unfinished.runs();
+    let runs = lab.teach.unfinished.runs();
     html! {
         if !runs.is_empty() {
             <div class="unfinished-list" role="group" aria-label={texts::CHANGED_RUNS}>
@@ -72,7 +72,7 @@ pub(crate) fn changed_runs(handle: &Handle) -> Html {
 fn entry(lab: &Lab, handle: &Handle, work: &Work, menu: Option<&'static str>) -> Html {
     let (summary, deleted) = (summary(lab, work), work.clone());
     let delete = handle.press(move |lab, _| {
-        lab.state.unfinished.delete(&mut lab.workspace.out, &deleted);
+        lab.teach.unfinished.delete(&mut lab.workspace.out, &deleted);
         focus_work(lab);
     });
     let (label, action) = (texts::delete_work(&summary), menu.map(|_| "hide"));
