@@ -55,6 +55,7 @@ use netsplit_sim::history::QueryId;
 use netsplit_sim::protocol::{Ask, Configuration, Environment, Host, Joining, Listed, SessionToken};
 use netsplit_sim::setup::Setup;
 use netsplit_sim::sharding::{ShardId, Traffic};
+use netsplit_sim::time::Time;
 
 use crate::partitioning::Layout;
 use crate::parts::flow::{Backoff, is_congested};
@@ -102,6 +103,8 @@ pub struct Sharded {
     held: Vec<(Job, bool)>,
     /// The requests that this node's replicas are executing.
     running: OrderedMap<OpId, routing::Running>,
+    /// The writes that a sealed replica hadn't finished, with the time at which each first ran here.
+    taken_back: OrderedMap<OpId, Time>,
     /// Queries that this node has to answer.
     queries: OrderedMap<QueryId, Query>,
     /// Responses to parts of queries, sent at the end of the handler.
@@ -419,6 +422,7 @@ impl Protocol for Sharded {
             disk,
             held: Vec::new(),
             running: OrderedMap::new(),
+            taken_back: OrderedMap::new(),
             queries: OrderedMap::new(),
             parts_done: OrderedMap::new(),
             collecting: OrderedMap::new(),

@@ -12,8 +12,8 @@ use super::message::{Job, Message, asking_node};
 use super::{Flaw, HELD, Note, RUNNING, Refusal, Sharded, sessions};
 use crate::prelude::*;
 
-/// A write that has run for longer isn't run again after a handover. Its client has probably moved on, so it would only
-/// overwrite newer values.
+/// A write isn't run again later than this after its first run. Its client has probably moved on, so it would only overwrite
+/// newer values.
 const RERUN_WITHIN: Span = Span::from_s(1);
 
 /// A request that this node's replica got, and hasn't responded to.
@@ -215,7 +215,7 @@ impl Sharded {
             };
             let may_be_refused = self.supervision().is_some_and(|supervision| supervision.may_refuse)
                 && self.passes_on(request.call, request.level);
-            let started = context.monotonic_clock();
+            let started = self.taken_back.remove(&request.op).unwrap_or_else(|| context.monotonic_clock());
             self.running.insert(request.op, Running { shard, job, started, may_be_refused });
             if self.running.len() > RUNNING {
                 self.running.pop_first();
@@ -239,12 +239,17 @@ impl Sharded {
     /// Retries waiting jobs.
     pub(super) fn try_held(&mut self, context: &mut Context<'_, Self>) {
         for (job, from_client) in std::mem::take(&mut self.held) {
-            self.dispatch(job, from_client, context);
+            let started = job.requests().first().and_then(|request| self.taken_back.get(&request.op));
+            if !from_client && started.is_some_and(|at| context.monotonic_clock().since(*at) > RERUN_WITHIN) {
+                self.give_up(job, &Answer::Unknown(Refusal::ShardReplaced.reason()), context);
+            } else {
+                self.dispatch(job, from_client, context);
+            }
         }
     }
 
     /// Holds a sealed replica's unfinished requests for the shard that serves their keys next. A write may already have been
-    /// applied, so its outcome is unknown instead, unless it is recent and the protocol deduplicates retries.
+    /// applied, so its outcome is unknown instead, unless the protocol deduplicates retries.
     pub(super) fn take_back(&mut self, shard: ShardId, context: &mut Context<'_, Self>) {
         let at_work: Vec<OpId> =
             self.running.iter().filter(|(_, running)| running.shard == shard).map(|(&op, _)| op).collect();
@@ -257,8 +262,13 @@ impl Sharded {
                 Job::One { request, .. } => read(request),
                 Job::Parts(parts, _) => parts.iter().all(read),
             };
-            let is_recent = context.monotonic_clock().since(started) <= RERUN_WITHIN;
-            if harmless || self.remembers && is_recent && !may_be_refused {
+            if harmless {
+                self.hold(job, false, context);
+            } else if self.remembers && !may_be_refused {
+                self.taken_back.insert(op, started);
+                if self.taken_back.len() > RUNNING {
+                    self.taken_back.pop_first();
+                }
                 self.hold(job, false, context);
             } else {
                 self.give_up(job, &Answer::Unknown(Refusal::ShardReplaced.reason()), context);
