@@ -244,14 +244,14 @@ impl MapState {
         let run = &workspace.runs[self.side];
         if let Some(Target::Message(message)) = self.menu
             && !workspace.clock.rebuilding
-            && !run.is_in_flight(message)
+            && !run.flight(message).is_some()
         {
             self.close_menu(workspace);
         }
     }
 
     pub(crate) fn follow(&mut self, run: &Run) {
-        self.hovered = self.hovered.filter(|message| run.is_in_flight(*message));
+        self.hovered = self.hovered.filter(|message| run.flight(*message).is_some());
         self.endpoint_stop = self
             .endpoint_stop
             .filter(|stop| run.is_present(*stop))

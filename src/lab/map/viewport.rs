@@ -1,5 +1,6 @@
 //! The part of the world that the map shows: zooming, panning and fitting.
 
+use netsplit_sim::frame::ClientFrame;
 use netsplit_sim::ids::{Endpoint, SiteId};
 
 use super::{Map, MapState, north};
@@ -11,6 +12,9 @@ use crate::state::run::Run;
 use crate::state::run::projection::project;
 use crate::state::run::selection::Target;
 use crate::state::workspace::Workspace;
+
+/// A character nearer than this to a shop counts as being at it.
+const COUNTER_KM: f64 = 50.0;
 
 const SCALE: (f64, f64) = (0.002, 400.0);
 /// The highest scale at which coasts are still recognisable, in pixels per kilometre.
@@ -115,7 +119,7 @@ impl MapState {
         let map = self.read_run(run, workspace);
         let nodes = run.frame.nodes.iter().map(|node| Endpoint::from(node.id));
         let clients =
-            run.frame.clients.iter().filter(|client| run.is_placed(client)).map(|client| client.id.into());
+            run.frame.clients.iter().filter(|client| is_placed(run, client)).map(|client| client.id.into());
         let places = nodes
             .chain(clients)
             .filter(|one| self.is_still || map.is_drawn(*one))
@@ -144,4 +148,10 @@ impl MapState {
         workspace.out.extend(first.map(|first| Effect::Focus(self.side, Target::Endpoint(first))));
         self.fit(workspace);
     }
+}
+
+/// Whether a client has its own position on the map, rather than just being at a shop.
+fn is_placed(run: &Run, client: &ClientFrame) -> bool {
+    let shop = run.place_of(client.home.into());
+    !run.is_from_scene() || client.position.distance_km(shop) > COUNTER_KM
 }

@@ -7,9 +7,9 @@ pub(crate) mod election;
 pub mod marks;
 mod obstacle;
 mod record;
-mod slow_motion;
+pub(super) mod slow_motion;
 pub mod step;
-mod steps;
+pub(super) mod steps;
 mod telling;
 #[cfg(test)]
 mod tests;

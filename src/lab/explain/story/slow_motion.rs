@@ -77,16 +77,16 @@ impl SlowMotion {
     /// In virtual milliseconds per second. `None` unless it is on.
     pub(super) fn speed(&self, run: &Run) -> Option<f64> {
         if let Some(repair) = self.repair.as_ref().filter(|repair| repair.contains(&run.session.now())) {
-            return Some(run.slow_motion_ms().max(repair.end.since(repair.start).as_ms() / REPAIR_S));
+            return Some(slow_motion_ms(run).max(repair.end.since(repair.start).as_ms() / REPAIR_S));
         }
         if self.holds_tally() {
-            return Some(run.slow_motion_ms());
+            return Some(slow_motion_ms(run));
         }
         self.election_ms?;
         let is_vote =
             |label| matches!(run.roles.message(label), Some(MessageRole::VoteRequest | MessageRole::Vote));
         let has_votes = run.frame.flights.iter().any(|flight| is_vote(flight.label));
-        Some(run.slow_motion_ms().max(if has_votes {
+        Some(slow_motion_ms(run).max(if has_votes {
             0.0
         } else {
             patience(run, NodeId(0)).as_ms() / SILENCE_S
@@ -101,4 +101,12 @@ impl SlowMotion {
         let stops = timeouts.chain(self.repair.as_ref().map(|repair| repair.start));
         stops.filter(|at| *at > run.session.now()).min().unwrap_or(Time::MAX)
     }
+}
+
+/// The virtual milliseconds per second at which a viewer can follow single messages.
+pub(crate) fn slow_motion_ms(run: &Run) -> f64 {
+    // The fastest suits a cluster on several continents.
+    const SPEEDS: [f64; 7] = [0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 50.0];
+    let longest = crate::state::run::large_cluster::longest_delay(&run.session, &run.frame).as_ms();
+    SPEEDS.into_iter().rfind(|ms| *ms <= 1.5 * longest).unwrap_or(SPEEDS[0])
 }

@@ -3,6 +3,7 @@
 //! A step is placed where its event became known, and a repeat changes only the words of the first such step since the last
 //! change. So playing on only appends steps.
 
+use netsplit_protocols::profile::recovery::Mechanism;
 use netsplit_protocols::profile::recovery::NoteRole;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
@@ -224,7 +225,7 @@ fn of_nodes(run: &Run, record: &Record, phases: &Phases) -> Vec<Step> {
                 let Entry { node, happening: Happening::CatchesUp(mechanism), .. } = group[0] else {
                     unreachable!("only catch-ups are grouped")
                 };
-                texts::catches_up(run.node_name(node), run.mechanism_name(mechanism))
+                texts::catches_up(run.node_name(node), mechanism_name(run, mechanism))
             },
         );
     }
@@ -379,4 +380,16 @@ fn switch(run: &Run, client: ClientId, start: Time) -> Option<(&Operation, [Node
         .filter(follows_failure);
     let request = rivals.min_by_key(|one| one.returned_event)?;
     Some((request, [old, request.node?]))
+}
+
+pub(crate) fn mechanism_name(run: &Run, mechanism: Mechanism) -> &'static str {
+    match mechanism {
+        Mechanism::Log if run.has_primary() => texts::PRIMARYS_LOG,
+        Mechanism::Log => texts::LEADERS_LOG,
+        Mechanism::Snapshot => texts::SNAPSHOT,
+        Mechanism::ReadRepair => texts::READ_REPAIR,
+        Mechanism::HintedHandoff => texts::HINTED_HANDOFF,
+        Mechanism::AntiEntropy => texts::ANTI_ENTROPY,
+        _ => texts::MERGE,
+    }
 }

@@ -37,6 +37,13 @@ texts! {
     lost(count) = "«{count} acknowledged writes were lost»";
     A_SHARD = "a shard";
     CLIENT = "client";
+    PRIMARYS_LOG = "the primary’s log";
+    LEADERS_LOG = "the leader’s log";
+    SNAPSHOT = "a snapshot";
+    READ_REPAIR = "read repair";
+    HINTED_HANDOFF = "hinted handoff";
+    ANTI_ENTROPY = "anti-entropy";
+    MERGE = "a merge";
 }
 
 // The last step.

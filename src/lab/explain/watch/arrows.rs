@@ -12,6 +12,7 @@ use super::{
     route::{self, is_own},
     texts,
 };
+use crate::explain::story::steps::mechanism_name;
 use crate::map::Map;
 use crate::map::layout::routes::in_lane;
 use crate::map::picture::values::{ArrowKind, ValueArrow};
@@ -129,7 +130,7 @@ pub(crate) fn arrows(
         paths.push(([one.from, one.to].map(|end| map.outline(end)), ArrowKind::Replication));
         let note = arrows
             .is_empty()
-            .then(|| (path.at(0.5) + (0.0, -26.0), run.mechanism_name(repair.mechanism).to_owned()));
+            .then(|| (path.at(0.5) + (0.0, -26.0), mechanism_name(run, repair.mechanism).to_owned()));
         arrows.push(ValueArrow {
             note,
             is_repair: true,

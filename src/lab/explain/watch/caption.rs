@@ -4,11 +4,13 @@ use netsplit_sim::frame::{Leaderless, Status as NodeStatus};
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::ids::{Key, NodeId, OpId};
 use netsplit_sim::setup::Home;
+use netsplit_sim::time::Time;
 
 use super::close_call::CloseCall;
 use super::finding::{Finding, finding, is_write, latest, old_replicas, read_overlaps_write, requests};
 use super::{quorums, route, texts, values};
 use crate::design::setup::headline::{listed, note};
+use crate::explain::watch::strip::handovers;
 use crate::results::status::{Status, Tone, can_heal};
 use crate::state::examples;
 use crate::state::run::Run;
@@ -168,7 +170,7 @@ impl Words<'_> {
     /// The fate of an acknowledged write, if another node has taken over since.
     fn after_takeover(&self, op: OpId) -> Option<(Tone, String)> {
         let (run, leader) = (self.run, self.run.leader()?);
-        if run.last_takeover()? < run.operation(op)?.returned? || self.values.history.is_busy {
+        if last_takeover(run)? < run.operation(op)?.returned? || self.values.history.is_busy {
             return None;
         }
         Some(if run.session.cluster().has_logged(leader, op) {
@@ -180,7 +182,7 @@ impl Words<'_> {
 
     /// Names the replicas that got a write through a later move of its shard.
     fn move_since(&self, write: &Operation) -> Option<String> {
-        let (_, old) = self.run.handovers(write.call.key(), write.returned?).next()?;
+        let (_, old) = handovers(self.run, write.call.key(), write.returned?).next()?;
         let owners = self.values.copies.iter().map(|copy| copy.node);
         let new: Vec<NodeId> = owners.filter(|node| !old.members.contains(node)).collect();
         (!new.is_empty()).then(|| texts::has_moved(self.run.place_names(&new)))
@@ -296,4 +298,10 @@ impl Words<'_> {
         );
         Some(format!("{start} {}", if can_heal(self.run) { texts::TRY_HEALING } else { "" }))
     }
+}
+
+/// The latest takeover of the incident at the playhead. `None` with sharding.
+fn last_takeover(run: &Run) -> Option<Time> {
+    let start = run.incident().start().filter(|_| run.leader_word().is_some())?;
+    run.takeovers().first().map(|(at, _)| *at).filter(|at| *at >= start)
 }

@@ -78,7 +78,7 @@ pub fn keys(workspace: &Workspace) -> impl Iterator<Item = Key> {
 
 impl Watch {
     pub fn start(&mut self, workspace: &mut Workspace) {
-        workspace.watch(workspace.runs[Side::A].key_to_watch());
+        workspace.watch(key_to_watch(&workspace.runs[Side::A]));
         workspace.out.push(Effect::Show("watch"));
     }
 
@@ -164,4 +164,23 @@ impl Watch {
             picture.dimmed = others.map(|mark| mark.node.into()).collect();
         }
     }
+}
+
+/// The key that “Watch one key” starts with.
+fn key_to_watch(run: &Run) -> Key {
+    let scenario = run.session.scenario();
+    let is_quiet = scenario.clients.iter().all(|client| client.pace.sends_nothing());
+    let scripted = run.scripted_calls().next_back().filter(|_| is_quiet).map(Call::key);
+    let usual = if run.session.has_registers() { Key::QUIET } else { Key(0) };
+    // A selected shard stands for any of its keys.
+    let has_usual = |key: &Key| {
+        run.pointed.chose_shard
+            && run.shard_map().is_some_and(|map| map.owner_index(*key) == map.owner_index(usual))
+    };
+    run.pointed
+        .chosen
+        .map(|key| if has_usual(&key) { usual } else { key })
+        .or(scenario.seat)
+        .or(scripted)
+        .unwrap_or(usual)
 }

@@ -6,6 +6,7 @@ use netsplit_sim::time::{Span, Time};
 
 use super::finding::has_old_copy;
 use super::{Watch, values};
+use crate::explain::story::slow_motion::slow_motion_ms;
 use crate::state::run::Run;
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
@@ -35,7 +36,7 @@ impl Pace {
         Self {
             awaited: Some(number),
             from: run.session.seek_target(),
-            ms_per_second: run.slow_motion_ms(),
+            ms_per_second: slow_motion_ms(run),
             was_skipped: false,
             revision: run.session.changes().revision(),
         }

@@ -14,6 +14,7 @@ use super::marks::{Change, Mark, Repair};
 use super::merge::state_text;
 use super::{Watch, texts, values};
 use crate::explain::story::step::Step;
+use crate::explain::story::steps::mechanism_name;
 use crate::results::status::Status;
 use crate::state::run::Run;
 use crate::state::run::account::incident::ChangeKind;
@@ -78,7 +79,7 @@ impl Watch {
                     Change::Repaired(repair) if words.merges(repair) => {
                         texts::merged_to(node, state_text(run, values, &repair.values[2]))
                     }
-                    Change::Repaired(repair) => texts::caught_up(node, run.mechanism_name(repair.mechanism)),
+                    Change::Repaired(repair) => texts::caught_up(node, mechanism_name(run, repair.mechanism)),
                     _ => return None,
                 },
             ))
@@ -90,7 +91,7 @@ impl Watch {
         let in_flight = || {
             let (mark, repair) =
                 self.repairs(run).find(|(mark, repair)| (repair.sent..mark.at).contains(&now))?;
-            Some(texts::is_catching_up(words.node(mark.node), run.mechanism_name(repair.mechanism)))
+            Some(texts::is_catching_up(words.node(mark.node), mechanism_name(run, repair.mechanism)))
         };
         let stale = || {
             let is_missed = latest(run, values)[0].is_some_and(|write| Some(write.invoked) < healed);
@@ -119,7 +120,7 @@ impl Watch {
             &Change::Replaced(op) if mark.at <= now && !is_confirmed(run.session.cluster(), op) => {
                 Some(texts::never_committed(
                     words.whose(op)?,
-                    run.mechanism_name(Mechanism::Log),
+                    mechanism_name(run, Mechanism::Log),
                     words.node(mark.node),
                 ))
             }
@@ -158,7 +159,7 @@ impl Words<'_> {
     fn repair(&self, mark: &Mark, repair: &Repair) -> String {
         let (node, from, has_arrived) =
             (self.node(mark.node), self.node(repair.from), mark.at <= self.run.session.now());
-        let (mechanism, value) = (self.run.mechanism_name(repair.mechanism), self.list(&repair.values[2]));
+        let (mechanism, value) = (mechanism_name(self.run, repair.mechanism), self.list(&repair.values[2]));
         if self.merges(repair) {
             let rule = if self.values.history.content == Content::Set {
                 texts::SET_RULE

@@ -2,7 +2,9 @@
 
 use netsplit_scenario::describe::fault_spans::FaultCategory;
 use netsplit_sim::history::{Operation, Outcome};
+use netsplit_sim::ids::Key;
 use netsplit_sim::ids::{Endpoint, NodeId, SiteId};
+use netsplit_sim::sharding::Shard;
 use netsplit_sim::time::{Span, Time};
 
 use super::caption::{Words, kind};
@@ -176,7 +178,7 @@ fn site_of(run: &Run, owner: Endpoint) -> Option<SiteId> {
 /// The key's replicas since `from` by site, then the caches. The number counts those that don't fit.
 fn owners(run: &Run, values: &Values, from: Time) -> (Vec<Endpoint>, usize) {
     let former: Vec<NodeId> =
-        run.handovers(values.history.key, from).flat_map(|(_, old)| old.members.iter().copied()).collect();
+        handovers(run, values.history.key, from).flat_map(|(_, old)| old.members.iter().copied()).collect();
     let has_row = |node: &NodeId| {
         values.copy_at(*node).is_some() || values.next_owners.contains(node) || former.contains(node)
     };
@@ -216,8 +218,7 @@ fn window(run: &Run, values: &Values) -> (Time, Time) {
     let is_changing =
         has_old_copy(run) || !values.next_owners.is_empty() || matches!(found, Some(Finding::Pending(_)));
     let changed = values.history.changed.max(run.last_step(&|_| true)).max(first.invoked);
-    let changed = run
-        .handovers(values.history.key, changed)
+    let changed = handovers(run, values.history.key, changed)
         .next()
         .map_or(changed, |(at, _)| at + longest_delay(&run.session, &run.frame));
     let margin = |end: Time| {
@@ -274,4 +275,13 @@ fn spans(
         }
     }
     spans
+}
+
+/// The times after `from` at which the key got other owners, latest first, each with the old shard.
+pub(crate) fn handovers(run: &Run, key: Key, from: Time) -> impl Iterator<Item = (Time, &Shard)> {
+    let pairs = run.session.cluster().activity().surveys.windows(2).rev();
+    pairs.take_while(move |pair| pair[1].at > from).filter_map(move |pair| {
+        let old = pair[0].map.owner(key)?;
+        (pair[1].map.owner(key)?.members != old.members).then_some((pair[1].at, old))
+    })
 }

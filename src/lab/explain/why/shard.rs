@@ -1,5 +1,6 @@
 //! Explains why a shard doesn't serve every request, or what it has lost.
 
+use netsplit_shards::health::State;
 use netsplit_shards::health::{Cause, Condition};
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{Key, NodeId};
@@ -9,7 +10,12 @@ use super::bars::{Bar, Look};
 use super::explanation::Explanation;
 use super::texts;
 use crate::state::run::Run;
+use crate::state::run::causes::faults::Fault;
+use crate::state::run::causes::faults::Faults;
 use crate::units;
+
+/// The most faults that an explanation shows for one shard.
+const FAULTS: usize = 4;
 
 /// `None` if the shard that owns the key is healthy.
 pub(super) fn explain_shard(run: &Run, key: Key) -> Option<Explanation> {
@@ -50,7 +56,7 @@ pub(super) fn explain_shard(run: &Run, key: Key) -> Option<Explanation> {
     };
     let periods = run.shard_timeline.periods(key, run.session.now()).iter().rev();
     let since = periods.take_while(|period| period.state.condition == state.condition).last()?.from;
-    let mut bars: Vec<Bar> = run.shard_faults(members, state).into_iter().map(Bar::of_fault).collect();
+    let mut bars: Vec<Bar> = shard_faults(run, members, state).into_iter().map(Bar::of_fault).collect();
     bars.push(Bar {
         who: texts::shard_name(label),
         text: effect.to_owned(),
@@ -66,4 +72,16 @@ pub(super) fn explain_shard(run: &Run, key: Key) -> Option<Explanation> {
     let terms =
         if has_working && state.condition > Condition::AtRisk { texts::OTHER_SHARDS_SERVE } else { "" };
     Some(Explanation { title, bars, says, terms: terms.to_owned(), ..Explanation::default() })
+}
+
+/// The faults on those links.
+fn shard_faults(run: &Run, members: &[NodeId], state: &State) -> Vec<Fault> {
+    let (faults, mut found) = (Faults::now(run), Vec::<Fault>::new());
+    for [a, b] in run.shard_links(members, state).into_iter().filter(|[a, b]| !run.reaches(*a, *b)) {
+        let is_new =
+            |fault: &Fault| found.len() < FAULTS && found.iter().all(|known| known.text != fault.text);
+        let fault = faults.between(a, b).filter(is_new);
+        found.extend(fault);
+    }
+    found
 }

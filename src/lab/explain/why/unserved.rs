@@ -1,10 +1,14 @@
 //! Explains a request that failed or was late, from its trace.
 
+use netsplit_scenario::request_trace::Fate;
+use netsplit_scenario::request_trace::Hop;
 use netsplit_scenario::request_trace::RequestTrace;
 use netsplit_scenario::request_trace::words::Words;
 use netsplit_sim::history::{CallKind, Outcome};
+use netsplit_sim::ids::NodeId;
 use netsplit_sim::ids::OpId;
 use netsplit_sim::time::Time;
+use netsplit_sim::trace::DropCause;
 
 use super::bars::{Bar, Look};
 use super::explanation::Explanation;
@@ -70,7 +74,7 @@ pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Op
         sentences.push(texts::NO_RESULT_IN_TIME.to_owned());
     }
     explanation.says = sentences.join(" ") + &outcome;
-    if let Some(overload) = run.overload().filter(|overload| run.is_held_up_at(op, overload.bottleneck.node))
+    if let Some(overload) = run.overload().filter(|overload| is_held_up_at(run, op, overload.bottleneck.node))
     {
         explanation.says += &texts::throughput_is_limited(overload.reason, overload.advice);
     }
@@ -84,4 +88,15 @@ fn story(run: &Run, trace: &RequestTrace) -> Vec<String> {
     let longest = trace.parts.iter().max_by_key(|part| part.duration()).filter(|_| trace.stop.is_none());
     let late = longest.map(|part| texts::longest_part(words.part(trace, part), units::span(part.duration())));
     words.stop(trace).into_iter().take(SENTENCES).chain(late).collect()
+}
+
+/// Whether a request was refused by a node, or waited in its queue.
+fn is_held_up_at(run: &Run, op: OpId, node: NodeId) -> bool {
+    let is_held_up = |hop: &Hop| match hop.fate {
+        Fate::Lost { why, .. } => why == DropCause::Busy,
+        Fate::Queued { .. } | Fate::Handled { .. } => true,
+        Fate::InFlight => false,
+    };
+    let trace = run.request_trace(op);
+    trace.is_some_and(|trace| trace.hops.iter().any(|hop| hop.to == node.into() && is_held_up(hop)))
 }

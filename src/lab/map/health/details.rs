@@ -5,6 +5,7 @@ use netsplit_sim::ids::{ClientId, NodeId};
 
 use super::{ReplicaState, texts};
 use crate::map::Map;
+use crate::map::health::labels::only_votes;
 use crate::map::menu::model::Menu;
 use crate::map::sharding_code::SHARDING;
 use crate::state::run::replicas::stores_data;
@@ -13,11 +14,7 @@ use crate::{describe, units};
 impl Map<'_> {
     pub(crate) fn add_replica_facts(&self, node: NodeId, menu: &mut Menu) {
         let Some(node) = self.run.frame.nodes.get(node.index()) else { return };
-        if self.hides_results()
-            || self.run.viewpoint.is_some()
-            || !stores_data(node)
-            || self.run.only_votes(node)
-        {
+        if self.hides_results() || self.run.viewpoint.is_some() || !stores_data(node) || only_votes(node) {
             return;
         }
         let state = match self.replica_state(node.id) {

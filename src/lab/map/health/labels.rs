@@ -1,6 +1,7 @@
 //! A node's state in words. “Up to date” compares a node with other replicas, so a node that has none gets another label.
 
 use netsplit_sim::frame::NodeFrame;
+use netsplit_sim::frame::Stores;
 use netsplit_sim::ids::Key;
 
 use super::{ReplicaState, texts};
@@ -30,7 +31,7 @@ fn unreplicated(run: &Run, node: &NodeFrame, state: ReplicaState) -> Option<&'st
         return Some(texts::RUNNING);
     } else if !stores_data(node) {
         return Some(texts::NO_DATA);
-    } else if run.only_votes(node) {
+    } else if only_votes(node) {
         return Some(texts::ONLY_VOTES);
     }
     let keys = run.session.scenario().keys;
@@ -48,6 +49,10 @@ fn unreplicated(run: &Run, node: &NodeFrame, state: ReplicaState) -> Option<&'st
     let searched = if is_large_cluster(run.frame.nodes.len()) { 1 } else { keys };
     let key = (0..searched).map(Key).find(|key| run.is_replica_of(node, *key))?;
     let shares =
-        |other: &NodeFrame| other.id != node.id && (run.is_replica_of(other, key) || run.only_votes(other));
+        |other: &NodeFrame| other.id != node.id && (run.is_replica_of(other, key) || only_votes(other));
     (!run.frame.nodes.iter().any(shares)).then_some(texts::ONLY_COPY)
+}
+
+pub(crate) fn only_votes(node: &NodeFrame) -> bool {
+    node.replica.stores == Stores::Votes
 }

@@ -12,6 +12,7 @@ use super::model::{Command, Item, Menu};
 use super::texts;
 use crate::design::setup::controls::{self, AppliesFrom, Form, list};
 use crate::map::Map;
+use crate::map::picture::endpoints::script_label;
 use crate::map::sharding_code::SHARDING;
 use crate::state::run::large_cluster::longest_delay;
 use crate::{describe, units};
@@ -47,7 +48,10 @@ impl Map<'_> {
         menu.item("look", texts::LOOK, texts::LOOK_HINT, Command::Inspect(id));
         self.add_replica_facts(id, &mut menu);
         if self.run.is_scripted() {
-            menu.fact(texts::LABEL, self.run.script_label(id).unwrap_or_else(|| units::NO_SAMPLE.to_owned()));
+            menu.fact(
+                texts::LABEL,
+                script_label(self.run, id).unwrap_or_else(|| units::NO_SAMPLE.to_owned()),
+            );
         } else {
             menu.fact(texts::ROLE, node.replica.role);
         }

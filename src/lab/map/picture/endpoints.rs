@@ -15,6 +15,7 @@ use crate::map::health::{self, ReplicaState, Trouble};
 use crate::map::layout::detail::Extent;
 use crate::state::geometry::{Point, Rect};
 use crate::state::on_demand::Opaque;
+use crate::state::run::Run;
 use crate::state::run::account::clients::ClientState;
 use crate::state::run::selection::Target;
 use crate::state::run::values::ValueTile;
@@ -210,7 +211,7 @@ impl<'a> Marks<'a> {
             None => Default::default(),
         };
         let has_role = node.status != Status::Down && !map.run.is_guided && !map.run.has_shops();
-        let badge = match map.run.script_label(node.id) {
+        let badge = match script_label(map.run, node.id) {
             _ if !has_role => String::new(),
             Some(label) => shortened(label),
             None if map.run.is_scripted() => String::new(),
@@ -415,4 +416,10 @@ fn shortened(mut label: String) -> String {
 /// Joins the parts that are not empty.
 pub fn joined(parts: &[&str], separator: &str) -> String {
     parts.iter().copied().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(separator)
+}
+
+/// The text that a node's script has set with `node.label`.
+pub(crate) fn script_label(run: &Run, node: NodeId) -> Option<String> {
+    run.script()?;
+    Some(run.session.cluster().lane(node, Key(0)).caption?.text)
 }

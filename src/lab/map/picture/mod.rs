@@ -2,7 +2,7 @@
 //! move all the time.
 
 pub mod election;
-mod endpoints;
+pub(super) mod endpoints;
 mod faults;
 mod labels;
 mod lands;
@@ -14,7 +14,7 @@ mod stroke;
 mod summary;
 mod text_areas;
 mod texts;
-mod tiles;
+pub(crate) mod tiles;
 mod tolerance;
 pub mod values;
 

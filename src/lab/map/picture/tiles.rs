@@ -19,6 +19,7 @@ use crate::map::Map;
 use crate::map::health::ReplicaState;
 use crate::state::geometry::{Point, Rect};
 use crate::state::on_demand::Opaque;
+use crate::state::run::Run;
 
 /// The most operations that are searched for a client's latest requests.
 const LOOK_BACK: usize = 200;
@@ -96,7 +97,7 @@ impl<'a> TileSource<'a> {
             is_selected: run.selected_node() == Some(node.id),
             mark: state.map(mark),
             state: state.map_or_else(String::new, brief_state),
-            role_in_request: run.role_in_request(node.id),
+            role_in_request: role_in_request(run, node.id),
             is_standby: !self.shards.map.nodes.contains(&node.id),
             controller: node
                 .replica
@@ -256,4 +257,9 @@ pub(super) fn notable_load(map: Map<'_>, node: &NodeFrame) -> Option<NodeLoad> {
     let load = map.run.load.nodes.get(node.id.index());
     let least = if map.state.has_load_rows { 0.0 } else { NOTABLE };
     load.filter(|load| is_shown && load.busy.is_some_and(|busy| busy >= least || load.refused > 0.0)).cloned()
+}
+
+/// A word for what a node did in the followed request, such as “forwards”. Its tile shows it as a note.
+pub(crate) fn role_in_request(run: &Run, node: NodeId) -> Option<&'static str> {
+    run.spotlight.as_ref()?.roles.iter().find(|(other, _)| *other == node).map(|(_, role)| *role)
 }

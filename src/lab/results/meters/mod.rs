@@ -5,6 +5,7 @@
 //! broadcast and consensus. All measuring is done by [`netsplit_scenario::metrics::meters`], which the command line uses too.
 
 mod clients;
+mod flags;
 mod folding;
 mod latency;
 pub mod numbers;

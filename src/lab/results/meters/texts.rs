@@ -71,4 +71,19 @@ texts! {
     SERVED_RATE = "served";
     each_node_handles(rate) = "Each node handles {rate} messages/s";
     not_served(rate) = "{rate}/s not served";
+    skew_flag(node, offset) = "Skew: {node} {offset}";
+    drift_flag(node, rate) = "Drift: {node} {rate}";
+    drop_flag(message) = "Drop {message}";
+    duplicate_flag(message) = "Duplicate {message}";
+    delay_flag(message) = "Delay {message}";
+    DELAY_REPLICATION = "Delay replication";
+    RESTORE_REPLICATION = "Restore replication";
+    loss_flag(percent) = "Loss {percent}";
+    duplication_flag(percent) = "Duplication {percent}";
+    reordering_flag(percent) = "Reordering {percent}";
+    add(client) = "Add {client}";
+    load_from_to(from, to) = "Load {from} to {to}";
+    load_to(rate) = "Load to {rate}";
+    move_site(site) = "Move {site}";
+    move_to(city) = "Move to {city}";
 }

@@ -16,6 +16,7 @@ use super::{Meter, texts};
 use crate::state::run::Run;
 use crate::state::run::account::windows::Windows;
 use crate::state::run::causes::Subject;
+use crate::state::run::load_view::sets_rate;
 use crate::state::run::side::Side;
 use crate::state::workspace::runs::Runs;
 use crate::units;
@@ -150,7 +151,7 @@ fn shared_capacity(run: &Run) -> Option<f64> {
 
 fn before(run: &mut Run, windows: &Windows) -> Option<Throughput> {
     // The earlier rate would only repeat the earlier load.
-    let window = steady(windows.before.filter(|_| !run.has_new_load())?);
+    let window = steady(windows.before.filter(|_| !has_new_load(run))?);
     let requests = run.session.requests(window);
     Some(Throughput::of(&requests, window, run.session.now()))
 }
@@ -217,4 +218,10 @@ fn strip(run: &Run, sources: &[Source], axis: Window, flags: &[Flag], mut labels
     }
     strip.labels = labels;
     strip
+}
+
+/// Whether the last change before the playhead has set the load.
+fn has_new_load(run: &Run) -> bool {
+    let (scenario, last) = (run.session.scenario(), run.last_change());
+    scenario.script.iter().rfind(|step| step.at == last).is_some_and(|step| sets_rate(scenario, step))
 }

@@ -12,6 +12,9 @@ use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::{Span, Time};
 
 use super::texts;
+use crate::results::meters::flags::describe_move;
+use crate::results::meters::flags::fault_flag;
+use crate::results::meters::flags::load_flag;
 use crate::state::run::Run;
 use crate::state::run::changes::{Change, is_change};
 use crate::state::run::side::Side;
@@ -111,7 +114,7 @@ pub(crate) fn change_title(run: &Run, played: &Scenario, change: Change) -> Opti
     let step = &played.script[change.step];
     let label = || match &step.action {
         // The map renames a site that is moved to another city.
-        StepAction::Do(Action::Site(site, SiteAction::Move(to))) => run.describe_move(*site, *to),
+        StepAction::Do(Action::Site(site, SiteAction::Move(to))) => describe_move(run, *site, *to),
         action => describe::step(
             &run.names,
             run.session.about(),
@@ -119,5 +122,5 @@ pub(crate) fn change_title(run: &Run, played: &Scenario, change: Change) -> Opti
             Phrasing::Label(&played.placed_after(change.step)),
         ),
     };
-    run.load_flag(change).or_else(|| run.fault_flag(step)).or_else(|| is_change(&step.action).then(label))
+    load_flag(run, change).or_else(|| fault_flag(run, step)).or_else(|| is_change(&step.action).then(label))
 }

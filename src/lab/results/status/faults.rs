@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use netsplit_scenario::metrics::lost_writes::is_acknowledged;
 use netsplit_scenario::request_trace::Spent;
 use netsplit_sim::collections::sorting::InOrder;
+use netsplit_sim::frame;
 use netsplit_sim::frame::Status as NodeStatus;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::NodeId;
@@ -27,13 +28,13 @@ const TRACED_WRITES: usize = 16;
 
 /// Every active fault, or else the crashes. [`Status::with_other_crashes`] adds those.
 pub(super) fn active_faults(run: &Run, faults: &Faults<'_>) -> Vec<Cause> {
-    let (causes, down) = (faults.without_crashes(), run.crashed_nodes());
+    let (causes, down) = (faults.without_crashes(), crashed_nodes(run));
     if causes.is_empty() && !down.is_empty() { vec![Cause::Down(down)] } else { causes }
 }
 
 /// `None` if there is no fault.
 pub(super) fn under_fault(run: &Run, faults: &Faults<'_>) -> Option<Status> {
-    let (causes, down) = (active_faults(run, faults), run.crashed_nodes());
+    let (causes, down) = (active_faults(run, faults), crashed_nodes(run));
     let (first, name) = (causes.first()?, run.clauses(&causes));
     let plainly = |text: String| Status::new(Tone::Plain, text).because(causes.clone());
     let to_endpoints = |nodes: &[NodeId]| nodes.iter().map(|node| (*node).into()).collect();
@@ -200,4 +201,8 @@ fn missed_writes<'a>(run: &'a Run, read: &'a Operation) -> impl Iterator<Item = 
             && write.returned_event < read.invoked_event
             && run.is_newer(write, read)
     })
+}
+
+pub(crate) fn crashed_nodes(run: &Run) -> Vec<NodeId> {
+    run.frame.nodes.iter().filter(|node| node.status == frame::Status::Down).map(|node| node.id).collect()
 }

@@ -2,6 +2,7 @@
 
 use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::StepAction;
+use netsplit_shards::load::bottleneck::Bottleneck;
 use netsplit_shards::load::bottleneck::Cause;
 use netsplit_shards::load::percent;
 use netsplit_shards::load::throughput::Throughput;
@@ -81,7 +82,7 @@ pub(super) fn explain(run: &mut Run, other: Option<&Status>) -> Option<Status> {
 
 fn limit(run: &Run, Overload { bottleneck, reason, .. }: &Overload<'_>) -> String {
     let is_alone = matches!(bottleneck.cause, Cause::HotShard { has_replicas: false, .. });
-    match run.potential_throughput(bottleneck).filter(|_| is_alone) {
+    match potential_throughput(run, bottleneck).filter(|_| is_alone) {
         Some(rate) => texts::could_serve(bottleneck.members, rate, reason),
         None => texts::is_overloaded(reason),
     }
@@ -130,4 +131,14 @@ fn effect(run: &mut Run) -> Option<Effect> {
     let before = measure(run, before?);
     let has_closed_loop = run.paces_before(now).iter().any(|pace| pace.waits());
     Some(Effect { change, added, before, now: measure(run, recent), has_closed_loop })
+}
+
+/// The rate that the cluster would serve if every member served as much as its overloaded node does, such as `1,000`.
+fn potential_throughput(run: &Run, bottleneck: &Bottleneck) -> Option<String> {
+    let load = &run.load.nodes[bottleneck.node.index()];
+    let rate = bottleneck.members as f64 * load.served / load.busy.filter(|busy| *busy > 0.0)?;
+    let is_more = rate > 1.1 * run.load.nodes.iter().map(|node| node.served).sum::<f64>();
+    // Two significant digits, because it is an estimate.
+    let unit = libm::pow(10.0, libm::floor(libm::log10(rate.max(10.0))) - 1.0);
+    is_more.then(|| units::grouped(libm::round(rate / unit) * unit))
 }

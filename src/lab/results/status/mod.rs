@@ -29,6 +29,7 @@ use self::steady::Context;
 use crate::design::setup::headline::note;
 use crate::map::MapState;
 use crate::map::layout::cables::ALL_CABLES;
+use crate::results::status::faults::crashed_nodes;
 use crate::state::examples;
 use crate::state::page::emphasis::{Screens, for_screen, lead, plain};
 use crate::state::run::Run;
@@ -96,7 +97,7 @@ impl Status {
 
     /// Adds a sentence about the crashed nodes that its causes don't name.
     fn with_other_crashes(mut self, run: &Run) -> Self {
-        let mut others = run.crashed_nodes();
+        let mut others = crashed_nodes(run);
         others.retain(|node| {
             !self.causes.iter().any(|cause| matches!(cause, Cause::Down(named) if named.contains(node)))
         });

@@ -9,10 +9,8 @@ use netsplit_sim::ids::Key;
 use netsplit_sim::setup::{KeyPick, Pace};
 use netsplit_sim::time::{Span, Time};
 
-use super::changes::Change;
+use super::Run;
 use super::sharding_code::SHARDING;
-use super::{Run, texts};
-use crate::units;
 
 /// A shorter window has so few requests that any node may look busy.
 const SHORTEST_WINDOW: Span = Span::from_ms(500);
@@ -39,7 +37,7 @@ impl LoadView {
     }
 }
 
-fn sets_rate(scenario: &Scenario, step: &Step) -> bool {
+pub(crate) fn sets_rate(scenario: &Scenario, step: &Step) -> bool {
     matches!(step.action, StepAction::Do(Action::SetPace(_, pace)) if pace.rate().is_some())
         && scenario.client_change(step).is_none()
 }
@@ -102,12 +100,6 @@ impl Run {
         self.load.nodes.iter().any(|node| node.level() == Level::Overloaded)
     }
 
-    /// Whether the last change before the playhead has set the load.
-    pub(crate) fn has_new_load(&self) -> bool {
-        let (scenario, last) = (self.session.scenario(), self.last_change());
-        scenario.script.iter().rfind(|step| step.at == last).is_some_and(|step| sets_rate(scenario, step))
-    }
-
     /// Each client's pace after the steps before an instant.
     pub(crate) fn paces_before(&self, at: Time) -> Vec<Pace> {
         let scenario = self.session.scenario();
@@ -118,22 +110,6 @@ impl Run {
             }
         }
         paces
-    }
-
-    /// Such as `Load 400 to 800`.
-    pub(crate) fn load_flag(&self, change: Change) -> Option<String> {
-        let scenario = self.session.scenario();
-        if let Some((client, true)) = scenario.client_change(&scenario.script[change.step]) {
-            return Some(texts::add(self.names.client(client)));
-        }
-        if !sets_rate(scenario, &scenario.script[change.step]) {
-            return None;
-        }
-        let to = units::grouped(total_rate(&self.paces_before(change.to + Span(1)))?);
-        Some(match total_rate(&self.paces_before(change.from)) {
-            Some(from) => texts::load_from_to(units::grouped(from), to),
-            None => texts::load_to(to),
-        })
     }
 }
 

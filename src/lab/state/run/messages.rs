@@ -49,8 +49,4 @@ impl Run {
         flights.put_in_order_by_key(|flight| (flight.held.is_none(), flight.arrives, flight.message));
         flights
     }
-
-    pub(crate) fn is_in_flight(&self, message: MessageId) -> bool {
-        self.frame.flights.iter().any(|flight| flight.message == message)
-    }
 }

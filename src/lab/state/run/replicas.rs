@@ -33,10 +33,6 @@ impl Run {
         }
     }
 
-    pub(crate) fn only_votes(&self, node: &NodeFrame) -> bool {
-        node.replica.stores == Stores::Votes
-    }
-
     /// The value that a node has for one of the protocol's parameters.
     pub(crate) fn parameter(&self, node: NodeId, id: &str) -> Option<u64> {
         let place = self.session.about().parameters.iter().position(|parameter| parameter.id == id)?;

@@ -3,8 +3,6 @@
 use netsplit_protocols::profile::recovery::{Mechanism, MessageRole, NoteRole};
 use netsplit_scenario::Session;
 
-use super::{Run, texts};
-
 /// The protocol's [`Recovery`](netsplit_protocols::profile::recovery::Recovery), by the labels in the trace.
 pub(crate) struct Roles {
     messages: Vec<Option<MessageRole>>,
@@ -36,19 +34,5 @@ impl Roles {
 
     pub(crate) fn note(&self, note: u8) -> Option<NoteRole> {
         *self.notes.get(usize::from(note))?
-    }
-}
-
-impl Run {
-    pub(crate) fn mechanism_name(&self, mechanism: Mechanism) -> &'static str {
-        match mechanism {
-            Mechanism::Log if self.has_primary() => texts::PRIMARYS_LOG,
-            Mechanism::Log => texts::LEADERS_LOG,
-            Mechanism::Snapshot => texts::SNAPSHOT,
-            Mechanism::ReadRepair => texts::READ_REPAIR,
-            Mechanism::HintedHandoff => texts::HINTED_HANDOFF,
-            Mechanism::AntiEntropy => texts::ANTI_ENTROPY,
-            _ => texts::MERGE,
-        }
     }
 }

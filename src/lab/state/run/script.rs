@@ -8,7 +8,6 @@ use netsplit_scenario::session::Stride;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::history::Operation;
-use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::protocol::HandlerError;
 use netsplit_sim::time::Time;
 
@@ -41,12 +40,6 @@ impl Run {
     /// The error in the script, if the playhead has reached it.
     pub fn script_error(&self) -> Option<&HandlerError> {
         self.session.cluster().error()
-    }
-
-    /// The text that a node's script has set with `node.label`.
-    pub(crate) fn script_label(&self, node: NodeId) -> Option<String> {
-        self.script()?;
-        Some(self.session.cluster().lane(node, Key(0)).caption?.text)
     }
 
     /// Whether a write has a newer version than the value that a read returned. A script's versions are only the numbers of its

@@ -1,7 +1,6 @@
 //! Runs that come from a scene about ticket shops. Nodes are shops, clients are the scene's characters, and a key is a seat.
 
 use netsplit_scenes::theatre::recorder::OTHERS;
-use netsplit_sim::frame::ClientFrame;
 use netsplit_sim::ids::{ClientId, Key, OpId, Value};
 
 use super::values::Chair;
@@ -14,9 +13,6 @@ const CAST: [(&str, u8); 3] = [("Ada", 0), ("Bo", 2), ("Chie", 1)];
 
 /// The most shops with signs.
 const SHOPS: usize = 6;
-
-/// A character nearer than this to a shop counts as being at it.
-const COUNTER_KM: f64 = 50.0;
 
 impl Run {
     pub fn is_from_scene(&self) -> bool {
@@ -66,12 +62,6 @@ impl Run {
     /// Whether a guided scene is about this run's seat. Its map then leaves out the details that the scene doesn't explain.
     pub fn is_guided_with_shops(&self) -> bool {
         self.is_guided && self.has_shops()
-    }
-
-    /// Whether a client has its own position on the map, rather than just being at a shop.
-    pub(crate) fn is_placed(&self, client: &ClientFrame) -> bool {
-        let shop = self.place_of(client.home.into());
-        !self.is_from_scene() || client.position.distance_km(shop) > COUNTER_KM
     }
 
     /// Such as “seat 7”.

@@ -198,10 +198,4 @@ impl Run {
             _ => None,
         }
     }
-
-    /// Such as `Move to Singapore`, or `Move dc2` if the site keeps its name.
-    pub(crate) fn describe_move(&self, site: SiteId, to: Coordinates) -> String {
-        let name = self.site_name(site, to);
-        if name == self.session.names().site(site) { texts::move_site(name) } else { texts::move_to(name) }
-    }
 }

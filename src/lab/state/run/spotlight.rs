@@ -35,9 +35,4 @@ impl Run {
         let watched = self.lit_key().map_or(&[][..], |values| std::slice::from_ref(&values.history.key));
         self.spotlight.as_ref().map_or(watched, |spotlight| &spotlight.keys)
     }
-
-    /// A word for what a node did in the followed request, such as “forwards”. Its tile shows it as a note.
-    pub fn role_in_request(&self, node: NodeId) -> Option<&'static str> {
-        self.spotlight.as_ref()?.roles.iter().find(|(other, _)| *other == node).map(|(_, role)| *role)
-    }
 }

@@ -19,8 +19,6 @@ texts! {
     HELD = "held";
     arrives_in(time) = "arrives in {time}";
 
-    move_site(site) = "Move {site}";
-    move_to(city) = "Move to {city}";
     REMOTE_SHOP = "new place";
     near(city) = "near {city}";
     north_of(city) = "north of {city}";
@@ -54,19 +52,8 @@ texts! {
     SAW_IT_FREE = "saw it free";
     SAW_IT_SOLD = "saw it sold";
 
-    load_from_to(from, to) = "Load {from} to {to}";
-    add(client) = "Add {client}";
     added(client) = "added {client}";
-    load_to(rate) = "Load to {rate}";
 }
 
 // The ways in which a replica catches up.
-texts! {
-    LEADERS_LOG = "the leader’s log";
-    PRIMARYS_LOG = "the primary’s log";
-    SNAPSHOT = "a snapshot";
-    READ_REPAIR = "read repair";
-    HINTED_HANDOFF = "hinted handoff";
-    ANTI_ENTROPY = "anti-entropy";
-    MERGE = "a merge";
-}
+texts! {}

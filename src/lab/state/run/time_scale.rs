@@ -65,14 +65,6 @@ pub(crate) fn whole_percent(fraction: f64) -> String {
 const USUAL_AXIS: Span = Span::from_s(10);
 
 impl Run {
-    /// The virtual milliseconds per second at which a viewer can follow single messages.
-    pub(crate) fn slow_motion_ms(&self) -> f64 {
-        // The fastest suits a cluster on several continents.
-        const SPEEDS: [f64; 7] = [0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 50.0];
-        let longest = super::large_cluster::longest_delay(&self.session, &self.frame).as_ms();
-        SPEEDS.into_iter().rfind(|ms| *ms <= 1.5 * longest).unwrap_or(SPEEDS[0])
-    }
-
     /// Shortens a duration for a run with short distances and busy clients, which is watched in slow motion.
     pub(crate) fn scaled(&self, span: Span) -> Span {
         let axis = self.axis_span.map_or(USUAL_AXIS, |axis| axis.min(USUAL_AXIS));

@@ -6,6 +6,7 @@ use netsplit_sim::history::{Many, Outcome};
 use super::*;
 use crate::design::setup::headline::tests::begun;
 use crate::explain::follow::shards::is_offered;
+use crate::map::picture::tiles::role_in_request;
 
 const PRIMARY_BACKUP: &str = r#"name = "primary-backup", acks = 1"#;
 
@@ -64,7 +65,7 @@ fn the_button_follows_a_recent_write_and_highlights_its_key_shard_and_nodes() {
             None => (operation.node == Some(node)).then_some("forwards"),
         };
         assert_eq!(
-            (run.role_in_request(node), dimmed.contains(&node.into())),
+            (role_in_request(run, node), dimmed.contains(&node.into())),
             (expected, expected.is_none())
         );
     }

@@ -14,6 +14,7 @@ use netsplit_sim::time::Time;
 
 use super::{Status, Tone};
 use crate::design::setup::headline::listed;
+use crate::results::status::faults::crashed_nodes;
 use crate::state::run::Run;
 use crate::state::run::causes::Subject;
 use crate::state::run::causes::cause::Cause as Reason;
@@ -93,7 +94,7 @@ impl<'a> Group<'a> {
     }
 
     fn status(&self, tone: Tone, problem: &str, reason: &str, details: &[String]) -> Status {
-        let (causes, mut others) = (self.causes(), self.run.crashed_nodes());
+        let (causes, mut others) = (self.causes(), crashed_nodes(self.run));
         others.retain(|node| {
             !causes.iter().any(|cause| matches!(cause, Reason::Down(named) if named.contains(node)))
         });

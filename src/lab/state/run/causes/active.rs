@@ -11,39 +11,16 @@ use super::texts;
 use crate::state::run::Run;
 
 impl Run {
-    fn status_of(&self, endpoint: Endpoint) -> Status {
+    pub(crate) fn status_of(&self, endpoint: Endpoint) -> Status {
         endpoint
             .node()
             .and_then(|node| self.frame.nodes.get(node.index()))
             .map_or(Status::Up, |node| node.status)
     }
 
-    pub(crate) fn crashed_nodes(&self) -> Vec<NodeId> {
-        self.frame.nodes.iter().filter(|node| node.status == Status::Down).map(|node| node.id).collect()
-    }
-
     /// Whether both are running, and messages pass in both directions.
     pub(crate) fn reaches(&self, a: Endpoint, b: Endpoint) -> bool {
         [a, b].map(|end| self.status_of(end)) == [Status::Up; 2] && (a == b || self.is_connected(a, b))
-    }
-
-    /// The part of a request's cause that is still true at the playhead.
-    pub(crate) fn still_true(&self, mut cause: Cause) -> Option<Cause> {
-        let remains = match &mut cause {
-            Cause::Down(nodes) => {
-                nodes.retain(|node| self.status_of((*node).into()) == Status::Down);
-                !nodes.is_empty()
-            }
-            Cause::Unreachable { from, to, role } => {
-                to.retain(|to| !self.is_connected(from[0], *to));
-                role.take_if(|_| self.leader().is_some_and(|leader| *to != [leader.into()]));
-                !to.is_empty()
-            }
-            Cause::ResponsesLost([from, to]) => !self.carries(*from, *to),
-            Cause::Fault(fault) => fault.to > self.session.now(),
-            _ => true,
-        };
-        remains.then_some(cause)
     }
 }
 

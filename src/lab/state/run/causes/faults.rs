@@ -288,12 +288,6 @@ impl Run {
         takeovers.collect()
     }
 
-    /// The latest takeover of the incident at the playhead. `None` with sharding.
-    pub(crate) fn last_takeover(&self) -> Option<Time> {
-        let start = self.incident().start().filter(|_| self.leader_word().is_some())?;
-        self.takeovers().first().map(|(at, _)| *at).filter(|at| *at >= start)
-    }
-
     /// The last node to take over by this time. A cluster that elects its leader starts without one.
     pub(crate) fn leader_at(&self, at: Time) -> Option<NodeId> {
         self.leader_word()?;

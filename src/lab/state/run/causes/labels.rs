@@ -3,7 +3,6 @@
 use netsplit_scenario::describe::fault_spans::Fault as Kind;
 use netsplit_scenario::model::{Overrides, Step, StepAction};
 use netsplit_sim::action::Action;
-use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
@@ -24,7 +23,7 @@ pub(crate) fn clock_offset(ahead_ns: i64) -> String {
 }
 
 /// Such as `12.0% fast`.
-fn clock_rate(drift_ppm: i32) -> String {
+pub(crate) fn clock_rate(drift_ppm: i32) -> String {
     let ppm = drift_ppm.unsigned_abs();
     let size = if ppm < LARGE_DRIFT_PPM { texts::ppm(ppm) } else { units::percent(f64::from(ppm) / 1e6) };
     if drift_ppm < 0 { texts::slow(size) } else { texts::fast(size) }
@@ -84,39 +83,6 @@ impl Run {
                 Some((describe::message_kind(label, self.session.about()), [from, to]))
             }
             _ => None,
-        })
-    }
-
-    /// A step's flag on the meters, for the faults whose size or message matters. Its first word names the fault.
-    pub(crate) fn fault_flag(&self, step: &Step) -> Option<String> {
-        let (name, message) =
-            (|node: NodeId| self.place_name(node.into()), || Some(self.message_of(step)?.0));
-        Some(match step.action {
-            StepAction::Do(Action::SetClock(_, 0, 0)) => return None,
-            StepAction::Do(Action::SetClock(node, ahead_ns, 0)) => {
-                texts::skew_flag(name(node), clock_offset(ahead_ns))
-            }
-            StepAction::Do(Action::SetClock(node, _, drift_ppm)) => {
-                texts::drift_flag(name(node), clock_rate(drift_ppm))
-            }
-            StepAction::Do(Action::DropMessage(_)) => texts::drop_flag(message()?),
-            StepAction::Do(Action::DuplicateMessage(_)) => texts::duplicate_flag(message()?),
-            StepAction::Do(Action::HoldMessage(_)) => texts::delay_flag(message()?),
-            StepAction::EditMessage { .. } => match self.replication_edit(&step.action)?.1 {
-                MessageEdit::Delay(delay) if delay.0 > 0 => texts::DELAY_REPLICATION.to_owned(),
-                MessageEdit::Delay(_) => texts::RESTORE_REPLICATION.to_owned(),
-                _ => return None,
-            },
-            StepAction::SetNetwork { ref quality } | StepAction::SetLink { ref quality, .. } => {
-                let (kind, fraction) = unreliability(quality)?;
-                let fraction = units::percent(fraction);
-                match kind {
-                    Kind::Loss => texts::loss_flag(fraction),
-                    Kind::Duplicate => texts::duplication_flag(fraction),
-                    _ => texts::reordering_flag(fraction),
-                }
-            }
-            _ => return None,
         })
     }
 }

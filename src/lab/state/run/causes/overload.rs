@@ -1,14 +1,11 @@
 //! Puts the cause of an overload into words, for the headline and “Why?”.
 
-use netsplit_scenario::request_trace::{Fate, Hop};
 use netsplit_shards::load::bottleneck::{Bottleneck, Cause};
 use netsplit_shards::load::percent;
-use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::trace::DropCause;
 
 use super::texts;
+use crate::describe;
 use crate::state::run::Run;
-use crate::{describe, units};
 
 pub(crate) struct Overload<'a> {
     pub(crate) bottleneck: &'a Bottleneck,
@@ -87,17 +84,6 @@ impl Run {
         Some(Overload { bottleneck, reason, advice })
     }
 
-    /// Whether a request was refused by a node, or waited in its queue.
-    pub(crate) fn is_held_up_at(&self, op: OpId, node: NodeId) -> bool {
-        let is_held_up = |hop: &Hop| match hop.fate {
-            Fate::Lost { why, .. } => why == DropCause::Busy,
-            Fate::Queued { .. } | Fate::Handled { .. } => true,
-            Fate::InFlight => false,
-        };
-        let trace = self.request_trace(op);
-        trace.is_some_and(|trace| trace.hops.iter().any(|hop| hop.to == node.into() && is_held_up(hop)))
-    }
-
     fn advice_on_shard(&self, label: &str, empty: Option<&str>) -> String {
         let partitioning = self.session.scenario().partitioning.as_ref();
         match empty {
@@ -109,15 +95,5 @@ impl Run {
             }
             None => texts::split_or_add(label),
         }
-    }
-
-    /// The rate that the cluster would serve if every member served as much as its overloaded node does, such as `1,000`.
-    pub(crate) fn potential_throughput(&self, bottleneck: &Bottleneck) -> Option<String> {
-        let load = &self.load.nodes[bottleneck.node.index()];
-        let rate = bottleneck.members as f64 * load.served / load.busy.filter(|busy| *busy > 0.0)?;
-        let is_more = rate > 1.1 * self.load.nodes.iter().map(|node| node.served).sum::<f64>();
-        // Two significant digits, because it is an estimate.
-        let unit = libm::pow(10.0, libm::floor(libm::log10(rate.max(10.0))) - 1.0);
-        is_more.then(|| units::grouped(libm::round(rate / unit) * unit))
     }
 }

@@ -4,12 +4,8 @@ use netsplit_protocols::profile::Coordinator;
 use netsplit_shards::health::State;
 use netsplit_sim::ids::{Endpoint, NodeId};
 
-use super::faults::{Fault, Faults};
 use super::texts;
 use crate::state::run::Run;
-
-/// The most faults that an explanation shows for one shard.
-const FAULTS: usize = 4;
 
 impl Run {
     /// The links that a shard depends on: first those of the clients that it doesn't serve, then those among its replicas.
@@ -27,18 +23,6 @@ impl Run {
         }
         links.extend(members().flat_map(|a| members().filter(move |b| a <= *b).map(move |b| [a, b])));
         links
-    }
-
-    /// The faults on those links.
-    pub(crate) fn shard_faults(&self, members: &[NodeId], state: &State) -> Vec<Fault> {
-        let (faults, mut found) = (Faults::now(self), Vec::<Fault>::new());
-        for [a, b] in self.shard_links(members, state).into_iter().filter(|[a, b]| !self.reaches(*a, *b)) {
-            let is_new =
-                |fault: &Fault| found.len() < FAULTS && found.iter().all(|known| known.text != fault.text);
-            let fault = faults.between(a, b).filter(is_new);
-            found.extend(fault);
-        }
-        found
     }
 
     /// The protocol's name for the replica that orders a shard's writes. `None` if it has no such replica.

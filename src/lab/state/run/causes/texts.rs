@@ -81,16 +81,6 @@ texts! {
     ppm(parts) = "{parts} ppm";
 
     // Flags on the meters. Where there is little room, only the first word is shown.
-    skew_flag(node, offset) = "Skew: {node} {offset}";
-    drift_flag(node, rate) = "Drift: {node} {rate}";
-    drop_flag(message) = "Drop {message}";
-    duplicate_flag(message) = "Duplicate {message}";
-    DELAY_REPLICATION = "Delay replication";
-    RESTORE_REPLICATION = "Restore replication";
-    delay_flag(message) = "Delay {message}";
-    loss_flag(percent) = "Loss {percent}";
-    duplication_flag(percent) = "Duplication {percent}";
-    reordering_flag(percent) = "Reordering {percent}";
 
     // Why a request isn't served
     CANT_REACH = "can’t reach";

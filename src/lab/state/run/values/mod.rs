@@ -157,7 +157,7 @@ impl Run {
     }
 
     /// The calls that the script makes, which include the user's.
-    fn scripted_calls(&self) -> impl DoubleEndedIterator<Item = Call> {
+    pub(crate) fn scripted_calls(&self) -> impl DoubleEndedIterator<Item = Call> {
         self.session.scenario().script.iter().filter_map(|step| match step.action {
             StepAction::Do(Action::Operate(_, call)) => Some(call),
             _ => None,
@@ -166,25 +166,6 @@ impl Run {
 
     pub(crate) fn uses_quiet_key(&self) -> bool {
         self.scripted_calls().any(|call| call.key() == Key::QUIET)
-    }
-
-    /// The key that “Watch one key” starts with.
-    pub(crate) fn key_to_watch(&self) -> Key {
-        let scenario = self.session.scenario();
-        let is_quiet = scenario.clients.iter().all(|client| client.pace.sends_nothing());
-        let scripted = self.scripted_calls().next_back().filter(|_| is_quiet).map(Call::key);
-        let usual = if self.session.has_registers() { Key::QUIET } else { Key(0) };
-        // A selected shard stands for any of its keys.
-        let has_usual = |key: &Key| {
-            self.pointed.chose_shard
-                && self.shard_map().is_some_and(|map| map.owner_index(*key) == map.owner_index(usual))
-        };
-        self.pointed
-            .chosen
-            .map(|key| if has_usual(&key) { usual } else { key })
-            .or(scenario.seat)
-            .or(scripted)
-            .unwrap_or(usual)
     }
 
     pub(crate) fn has_cache(&self, client: ClientId) -> bool {

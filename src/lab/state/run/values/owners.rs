@@ -3,10 +3,8 @@
 use netsplit_sim::frame::ReplicaView;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::sharding::{Shard, ShardMap};
-use netsplit_sim::time::Time;
 
 use super::copies::{Held, Look};
-use crate::state::run::Run;
 
 /// Shown in place of the value at a node that is still copying the key's shard, and so can't serve any value yet.
 pub(crate) const ARRIVING: Held = Held { value: None, look: Look::Arriving };
@@ -33,16 +31,5 @@ impl Ownership {
         } else {
             Self::None
         }
-    }
-}
-
-impl Run {
-    /// The times after `from` at which the key got other owners, latest first, each with the old shard.
-    pub(crate) fn handovers(&self, key: Key, from: Time) -> impl Iterator<Item = (Time, &Shard)> {
-        let pairs = self.session.cluster().activity().surveys.windows(2).rev();
-        pairs.take_while(move |pair| pair[1].at > from).filter_map(move |pair| {
-            let old = pair[0].map.owner(key)?;
-            (pair[1].map.owner(key)?.members != old.members).then_some((pair[1].at, old))
-        })
     }
 }
