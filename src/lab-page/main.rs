@@ -1,8 +1,8 @@
 //! The lab's page. It draws the lab's state, passes the user's actions to the lab, and performs the resulting effects.
 //!
-//! Start with [`widgets::handle`], through which a component reads the lab and acts on it, and with [`shell`], which owns
-//! the lab and runs the frame loop. [`browser`] wraps the browser's APIs. Every other folder draws the feature of the same
-//! name in `netsplit-lab`. The deployed site loads most protocols and tools on demand: see [`shell::modules`].
+//! Start with [`state::widgets::handle`], through which a component reads the lab and acts on it, and with [`shell`], which owns
+//! the lab and runs the frame loop. Each folder draws the folder of the same name in `netsplit-lab`. The deployed site loads
+//! most protocols and tools on demand: see [`shell::modules`].
 
 mod check;
 mod compare;

@@ -1,4 +1,4 @@
-//! The results of a run, and their explanations.
+//! The results of a run: the meters, the checks and the headline.
 
 pub(crate) mod checks;
 mod contract;

@@ -1,4 +1,4 @@
-//! Sharing, scenes, slides and assignments.
+//! Sharing, scenes, slides, assignments and unfinished work.
 
 pub(crate) mod assignments;
 pub(crate) mod guided;
