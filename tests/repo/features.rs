@@ -15,7 +15,9 @@ fn modules(folder: &Path) -> BTreeMap<String, String> {
     let paths = entries.map(|entry| entry.expect("the entry can be read").path());
     let named =
         paths.map(|path| (path.file_stem().expect("it has a name").display().to_string(), code(&path)));
-    named.filter(|(name, _)| !["Cargo", "lib", "main", "build", "mod", "texts"].contains(&name.as_str())).collect()
+    named
+        .filter(|(name, _)| !["Cargo", "lib", "main", "build", "mod", "texts"].contains(&name.as_str()))
+        .collect()
 }
 
 fn code(path: &Path) -> String {
@@ -64,10 +66,11 @@ fn a_folder_imports_only_those_before_it() {
 
 #[test]
 fn the_features_of_a_folder_import_each_other_in_one_direction_only() {
-    // Each of the other two is a single feature.
-    for folder in FOLDERS.into_iter().filter(|name| !["map", "shell"].contains(name)) {
+    // Each of the other three is a single feature.
+    for folder in FOLDERS.into_iter().filter(|name| !["map", "results", "shell"].contains(name)) {
         for crate_name in ["lab", "lab-page"] {
-            let (features, prefix) = (modules(&source(crate_name).join(folder)), format!("crate::{folder}::"));
+            let (features, prefix) =
+                (modules(&source(crate_name).join(folder)), format!("crate::{folder}::"));
             let mut left: BTreeMap<&str, BTreeSet<&str>> =
                 features.iter().map(|(name, code)| (name.as_str(), imports(code, &prefix))).collect();
             for (name, used) in &mut left {
