@@ -2,13 +2,14 @@
 
 use std::rc::Rc;
 
+use netsplit_chart_page::ChartView;
 use netsplit_lab::inspect::charts::visibility::strips;
 use netsplit_lab::results::checks::{MetricRow, changed, highlighted_operations};
 use netsplit_lab::teach::share::files;
 use netsplit_scenario::metrics::Series;
 
 use super::{queries, texts};
-use crate::inspect::charts::{ChartView, series};
+use crate::inspect::charts::series;
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::tables::head;
 use crate::state::widgets::translate_unless_number;

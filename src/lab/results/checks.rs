@@ -1,5 +1,6 @@
 //! The checkers' results, and the table of metrics.
 
+use netsplit_chart::Cell;
 use netsplit_checkers::{Verdict, VerdictKind};
 use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::StepAction;
@@ -10,7 +11,6 @@ use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
 use super::texts;
-use crate::inspect::charts::chart::Cell;
 use crate::inspect::views::selected_write;
 use crate::state::run::Run;
 use crate::state::run::side::Side;

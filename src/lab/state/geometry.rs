@@ -1,8 +1,8 @@
 //! Map geometry: converts kilometres to pixels, fits the view, and places labels without overlaps. One map unit is one CSS
 //! pixel, so text keeps its size.
 
+use netsplit_chart::axis::nice_at_most;
 pub use netsplit_geometry::{Point, Rect, Size};
-use netsplit_scenario::describe::round::{round_down, round_up};
 use netsplit_sim::setup::Position;
 
 /// The point this many pixels from one point towards another, but never past the middle.
@@ -144,19 +144,6 @@ impl View {
         let km = nice_at_most(125.0 / self.scale);
         (km, km * self.scale)
     }
-}
-
-/// Keeps a rounding error from moving a round number to the next one.
-const TOLERANCE: f64 = 1e-9;
-
-/// The largest round number that is at most `value`, or 1 if `value` isn't positive.
-pub fn nice_at_most(value: f64) -> f64 {
-    if value > 0.0 { round_down(value * (1.0 + TOLERANCE)) } else { 1.0 }
-}
-
-/// The least round number that is at least `value`, or 1 if `value` isn't positive.
-pub fn nice_at_least(value: f64) -> f64 {
-    if value > 0.0 { round_up(value * (1.0 - TOLERANCE)) } else { 1.0 }
 }
 
 pub fn cross(a: Point, b: Point, c: Point, d: Point) -> bool {
@@ -334,15 +321,6 @@ mod tests {
                 View::fit([at(0, 0), at(far, 0)], Orientation::default(), SIZE, MARGIN).scale_bar();
             assert!((49.0..=126.0).contains(&pixels), "{far} {km} {pixels}");
         }
-    }
-
-    #[test]
-    fn nice_numbers() {
-        assert!((nice_at_most(7.0) - 5.0).abs() < 1e-9);
-        assert!((nice_at_most(1000.0) - 1000.0).abs() < 1e-6);
-        assert!((nice_at_least(7.0) - 10.0).abs() < 1e-9);
-        assert!((nice_at_least(2.1) - 5.0).abs() < 1e-9);
-        assert!((nice_at_least(0.3) - 0.5).abs() < 1e-9);
     }
 
     #[test]

@@ -1,35 +1,32 @@
-//! The component that draws every chart, with its legend and data table. A chart can be inspected with a pointer or the arrow
-//! keys, and saved. The inspected point is local state, so that moving the pointer re-renders nothing else.
-
-pub(crate) mod series;
-pub(crate) mod texts;
+//! A whole chart, with its legend and data table. It can be inspected with a pointer or the arrow keys, and saved. The inspected
+//! point is local state, so that moving the pointer re-renders nothing else.
 
 use std::rc::Rc;
 
-use netsplit_lab::inspect::charts::chart::drawing::{Drawing, Shape};
-use netsplit_lab::inspect::charts::chart::{Cell, Chart, Place};
-use netsplit_lab::inspect::charts::choice::QUANTITIES;
+use netsplit_browser::element::type_scale;
+use netsplit_browser::files;
+use netsplit_chart::drawing::Drawing;
+use netsplit_chart::{Cell, Chart, Place};
+use netsplit_sim::ids::OpId;
 use web_sys::Element;
+use yew::prelude::*;
 
-use crate::state::browser::diagram_input::{self, watch};
-use crate::state::browser::platform;
-use crate::state::widgets::prelude::*;
-use crate::state::widgets::select::options;
+use crate::{shape, texts, use_measured};
 
 /// The width until the element has been measured.
 const WIDTH: f64 = 276.0;
 
 #[derive(Properties)]
-pub(crate) struct ChartProps {
-    pub(crate) figure: Rc<Chart>,
+pub struct ChartProps {
+    pub figure: Rc<Chart>,
     #[prop_or_default]
-    pub(crate) select: Callback<OpId>,
+    pub select: Callback<OpId>,
     /// Opens a run, in a chart where each mark and row is a whole run. It gets the index of the row, which is also the mark's id.
     #[prop_or_default]
-    pub(crate) open: Option<Callback<usize>>,
+    pub open: Option<Callback<usize>>,
     /// For runs with more data than the chart shows.
     #[prop_or_default]
-    pub(crate) save: Option<Callback<MouseEvent>>,
+    pub save: Option<Callback<MouseEvent>>,
 }
 
 /// The callbacks never change their behaviour, so only a different chart needs a re-render.
@@ -40,27 +37,15 @@ impl PartialEq for ChartProps {
 }
 
 /// The width available to a chart. A larger font size reduces it.
-#[hook]
-fn use_width(place: &NodeRef) -> f64 {
-    let (place, width) = (place.clone(), use_state_eq(|| WIDTH));
-    let set_width = width.setter();
-    use_effect_with((), move |()| {
-        let measure = move |element: &Element| match f64::from(element.client_width()) {
-            // Hidden elements have no width.
-            0.0 => {}
-            width => set_width.set(width / platform::type_scale()),
-        };
-        let kept = place.cast::<Element>().and_then(|element| watch(&element, measure));
-        move || drop(kept)
-    });
-    *width
+fn available_width(frame: &Element) -> f64 {
+    f64::from(frame.client_width()) / type_scale()
 }
 
 #[component]
-pub(crate) fn ChartView(props: &ChartProps) -> Html {
+pub fn ChartView(props: &ChartProps) -> Html {
     let (frame, svg) = (use_node_ref(), use_node_ref());
     let figure = &props.figure;
-    let drawing = Rc::new(Drawing::new(figure, use_width(&frame)));
+    let drawing = Rc::new(Drawing::new(figure, use_measured(&frame, WIDTH, available_width)));
     let (width, height) = drawing.size;
     // Stored by id, because the chart may scroll under the pointer.
     let at = use_state_eq(|| None::<u64>);
@@ -69,8 +54,10 @@ pub(crate) fn ChartView(props: &ChartProps) -> Html {
     let under = {
         let (figure, drawing, svg) = (figure.clone(), drawing.clone(), svg.clone());
         move |event: &MouseEvent| -> Option<Place> {
-            let (at, scale) = (diagram_input::place(&svg.cast::<Element>()?, event), platform::type_scale());
-            figure.places.get(drawing.nearest(&figure, at.x / scale, at.y / scale)?).cloned()
+            let (bounds, scale) = (svg.cast::<Element>()?.get_bounding_client_rect(), type_scale());
+            let x = (f64::from(event.client_x()) - bounds.left()) / scale;
+            let y = (f64::from(event.client_y()) - bounds.top()) / scale;
+            figure.places.get(drawing.nearest(&figure, x, y)?).cloned()
         }
     };
     let (set, reach) = (at.setter(), under.clone());
@@ -158,26 +145,15 @@ pub(crate) fn ChartView(props: &ChartProps) -> Html {
     }
 }
 
-fn shape(shape: &Shape) -> Html {
-    match shape {
-        Shape::Path(class, path, tooltip) => html! {
-            <path class={class.clone()} d={path.clone()}>if !tooltip.is_empty() { <title>{ tooltip.clone() }</title> }</path>
-        },
-        Shape::Text(class, (x, y), words) => {
-            html! { <text class={class.clone()} x={format!("{x:.1}")} y={format!("{y:.1}")}>{ words.clone() }</text> }
-        }
-    }
-}
-
 fn saves(figure: &Rc<Chart>, save: Option<Callback<MouseEvent>>) -> Html {
     let name = &figure.name;
     let picture = {
         let figure = figure.clone();
-        move |_: MouseEvent| platform::save(&format!("netsplit-{}.svg", figure.name), &figure.svg())
+        move |_: MouseEvent| files::save(&format!("netsplit-{}.svg", figure.name), &figure.svg())
     };
     let table = save.unwrap_or_else(|| {
         let figure = figure.clone();
-        Callback::from(move |_| platform::save(&format!("netsplit-{}.csv", figure.name), &figure.csv()))
+        Callback::from(move |_| files::save(&format!("netsplit-{}.csv", figure.name), &figure.csv()))
     });
     html! {
         <p class="chart-saves">
@@ -233,30 +209,4 @@ fn Numbers(ChartProps { figure, select, open: open_run, .. }: &ChartProps) -> Ht
             }
         </details>
     }
-}
-
-pub(crate) fn choice<T: Copy + PartialEq + 'static>(
-    control: &'static str,
-    label: &'static str,
-    of: &[(T, &'static str, &'static str)],
-    chosen: T,
-    choose: Callback<T>,
-) -> Html {
-    let known: Vec<(T, &str)> = of.iter().map(|(one, name, _)| (*one, *name)).collect();
-    let chosen = known.iter().find(|(one, _)| *one == chosen).map_or("", |(_, name)| name);
-    let onchange = Callback::from(move |event: Event| {
-        let name = platform::value(&event);
-        known.iter().filter(|(_, known)| *known == name).for_each(|(one, _)| choose.emit(*one));
-    });
-    html! {
-        <select data-control={control} aria-label={label} {onchange}>
-            { options(of.iter().map(|(_, name, words)| (*name, *words)), chosen) }
-        </select>
-    }
-}
-
-pub(crate) fn spread_choice(control: &'static str, chosen: &'static str, handle: &Handle) -> Html {
-    let of = QUANTITIES.map(|(id, words)| (id, id, words));
-    let choose = handle.to(To::A).on(|lab, _, quantity| lab.inspect.percentiles.choose(quantity));
-    choice(control, texts::WHAT_TO_SHOW, &of, chosen, choose)
 }

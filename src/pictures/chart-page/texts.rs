@@ -2,8 +2,6 @@
 
 use netsplit_texts::texts;
 
-pub(crate) use crate::state::widgets::texts::WHAT_TO_SHOW;
-
 texts! {
     NONE_CHOSEN = "nothing selected";
     NOTHING_MEASURED = "Nothing measured yet.";
@@ -16,9 +14,4 @@ texts! {
     CHART_KEYS_OPEN = "Use the arrow keys to read its values, and Enter to open a run.";
     DATA_TABLE = "Data table";
     data_table_of(title) = "{title}, data table";
-
-    CHART = "Chart";
-    OPERATION_TYPE = "Operation type";
-    TIME_RANGE = "Time range";
-    SAVE_OPERATIONS = "Save all operations as CSV";
 }

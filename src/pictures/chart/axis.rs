@@ -1,10 +1,8 @@
 //! Axes with round ticks.
 
+use netsplit_scenario::describe::round::{round_down, round_up};
+use netsplit_scenario::describe::units;
 use netsplit_sim::time::Time;
-
-use crate::inspect::charts::texts;
-use crate::state::geometry::{nice_at_least, nice_at_most};
-use crate::units;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Axis {
@@ -63,17 +61,6 @@ impl Axis {
         Self { from, to, ticks, ..Self::default() }
     }
 
-    /// Percentiles by their number of nines, so that the tail has room.
-    pub fn percentiles() -> Self {
-        let ticks = [(0.0, "0"), (1.0, "90"), (2.0, "99"), (3.0, "99.9"), (4.0, "99.99")];
-        Self {
-            title: texts::PERCENTILE.to_owned(),
-            to: 4.0,
-            ticks: ticks.map(|(nines, text)| (nines, text.to_owned())).to_vec(),
-            ..Self::default()
-        }
-    }
-
     /// A row for each name, the first on top.
     pub fn rows(names: impl Iterator<Item = String>) -> Self {
         let ticks: Vec<(f64, String)> = names.enumerate().map(|(row, name)| (row as f64, name)).collect();
@@ -99,12 +86,34 @@ impl Axis {
     }
 }
 
+/// Keeps a rounding error from moving a round number to the next one.
+const TOLERANCE: f64 = 1e-9;
+
+/// The largest round number that is at most `value`, or 1 if `value` isn't positive.
+pub fn nice_at_most(value: f64) -> f64 {
+    if value > 0.0 { round_down(value * (1.0 + TOLERANCE)) } else { 1.0 }
+}
+
+/// The least round number that is at least `value`, or 1 if `value` isn't positive.
+pub fn nice_at_least(value: f64) -> f64 {
+    if value > 0.0 { round_up(value * (1.0 - TOLERANCE)) } else { 1.0 }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     fn texts(axis: &Axis) -> Vec<&str> {
         axis.ticks.iter().map(|(_, text)| text.as_str()).collect()
+    }
+
+    #[test]
+    fn nice_numbers() {
+        assert!((nice_at_most(7.0) - 5.0).abs() < 1e-9);
+        assert!((nice_at_most(1000.0) - 1000.0).abs() < 1e-6);
+        assert!((nice_at_least(7.0) - 10.0).abs() < 1e-9);
+        assert!((nice_at_least(2.1) - 5.0).abs() < 1e-9);
+        assert!((nice_at_least(0.3) - 0.5).abs() < 1e-9);
     }
 
     #[test]

@@ -1,12 +1,12 @@
 //! Lays out a chart in pixels for a given width, as paths and texts that both the page and saved files draw. Also finds the
 //! point under the pointer.
 
-pub use netsplit_geometry::Rect as Area;
-use netsplit_geometry::{Rect, text_width};
-use netsplit_sim::collections::sorting::InOrder;
 use std::fmt::Write;
 
-use super::{Chart, Form, Place, Plot, Series};
+use netsplit_geometry::{Rect, text_width};
+use netsplit_sim::collections::sorting::InOrder;
+
+use crate::{Chart, Form, Place, Plot, Series};
 
 /// Charts at least this wide show their plots side by side.
 const NARROW: f64 = 460.0;
@@ -311,8 +311,8 @@ fn path(form: &Form, points: &[(f64, Option<f64>)]) -> String {
 mod tests {
     use netsplit_sim::ids::OpId;
 
-    use super::super::axis::Axis;
     use super::*;
+    use crate::Axis;
 
     fn chart(places: Vec<Place>) -> Chart {
         let line = vec![(0.0, Some(1.0)), (50.0, Some(2.0)), (60.0, None), (100.0, Some(4.0))];

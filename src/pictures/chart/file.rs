@@ -4,12 +4,11 @@ use std::fmt::Write;
 
 use netsplit_files::csv::line;
 use netsplit_geometry::text_width;
+use netsplit_scenario::describe::markup::escaped;
 use netsplit_texts::wrapped;
 
-use super::drawing::{Drawing, FONT_SIZE, Shape};
-use super::{Cell, Chart};
-use crate::inspect::charts::texts;
-use crate::markup::escaped;
+use crate::drawing::{Drawing, FONT_SIZE, Shape};
+use crate::{Cell, Chart, texts};
 
 /// The SVG's style sheet, with the colours of the light theme.
 const STYLE: &str = "text{font-size:11px;font-family:Georgia,serif;fill:#55524b}.h{font-size:13px;fill:#1d1c1a}.up,.axis{text-anchor:end}.across,.name{text-anchor:middle}\
@@ -42,7 +41,8 @@ impl Chart {
         netsplit_svg::flatten(&self.styled_svg())
     }
 
-    pub(in crate::inspect::charts) fn styled_svg(&self) -> String {
+    /// The SVG before its style sheet is applied.
+    pub fn styled_svg(&self) -> String {
         let drawing = Drawing::new(self, WIDTH);
         let mut drawn = String::new();
         for shape in &drawing.shapes {
@@ -115,12 +115,12 @@ fn write_shape(text: &mut String, shape: &Shape) {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Row, Table};
     use super::*;
+    use crate::{Row, Table};
 
     #[test]
     fn the_pictures_colours_are_those_of_the_page() {
-        let page = include_str!("../../../../../static/styles/lab/tokens.css");
+        let page = include_str!("../../../static/styles/lab/tokens.css");
         for colour in STYLE.split('#').skip(1) {
             let colour = format!("#{}", &colour[..6]);
             assert!(page.contains(&format!("var(--if-light, {colour})")), "{colour}");

@@ -3,11 +3,12 @@
 pub mod axis;
 pub mod drawing;
 pub mod file;
+mod texts;
 
+use netsplit_scenario::describe::units;
 use netsplit_sim::ids::OpId;
 
-use crate::units;
-use axis::Axis;
+pub use axis::Axis;
 
 /// The units of counts, whose whole values are shown without decimals.
 const COUNTS: [&str; 5] = ["", "count", "bytes", "copies", "messages"];

@@ -6,6 +6,7 @@ mod size;
 mod texts;
 
 use gloo::events::{EventListener, EventListenerOptions};
+use netsplit_browser::element::Watch;
 use netsplit_diagram::draw::Target;
 use netsplit_diagram::draw::geometry::Point;
 use netsplit_diagram::edit::{Address, Choice, Grip, Menu};
@@ -15,7 +16,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, SvgElement};
 use yew::prelude::*;
 
-pub use crate::size::SizeWatch;
+pub use crate::size::watch_size;
 
 /// How far from an arrow a tap may land, in the picture's units.
 const REACH: f64 = 14.0;
@@ -66,7 +67,7 @@ pub struct DiagramView {
     sheet: NodeRef,
     page: NodeRef,
     first_choice: NodeRef,
-    listeners: Option<(Option<SizeWatch>, EventListener)>,
+    listeners: Option<(Option<Watch>, EventListener)>,
 }
 
 struct Drag {
@@ -206,7 +207,7 @@ impl Component for DiagramView {
                     event.prevent_default();
                 }
             });
-            self.listeners = Some((SizeWatch::new(sheet, move |canvas| resized.emit(canvas)), touches));
+            self.listeners = Some((watch_size(&sheet, move |canvas| resized.emit(canvas)), touches));
         }
         // Focusing fails only in a document that can't have the focus.
         if std::mem::take(&mut self.moves_focus) {

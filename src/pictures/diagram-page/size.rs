@@ -1,33 +1,15 @@
 //! Reports the size of an element whenever it changes.
 
+use netsplit_browser::element::Watch;
 use netsplit_diagram::Canvas;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
-use web_sys::{Element, ResizeObserver};
+use web_sys::Element;
 
 /// Above this size the picture is enlarged, so that its text stays readable on a projector.
 const LARGEST: Canvas = Canvas { width: 1150.0, height: 380.0 };
 
-/// Dropping it ends the reports.
-pub struct SizeWatch {
-    observer: ResizeObserver,
-    _callback: Closure<dyn Fn()>,
-}
-
-impl SizeWatch {
-    pub fn new(element: Element, report: impl Fn(Canvas) + 'static) -> Option<Self> {
-        let watched = element.clone();
-        let callback = Closure::<dyn Fn()>::new(move || canvas(&watched).into_iter().for_each(&report));
-        let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;
-        observer.observe(&element);
-        Some(Self { observer, _callback: callback })
-    }
-}
-
-impl Drop for SizeWatch {
-    fn drop(&mut self) {
-        self.observer.disconnect();
-    }
+/// Dropping the result ends the reports.
+pub fn watch_size(element: &Element, report: impl Fn(Canvas) + 'static) -> Option<Watch> {
+    Watch::new(element, move |element| canvas(element).into_iter().for_each(&report))
 }
 
 /// `None` while the element is hidden.

@@ -1,4 +1,7 @@
-//! The browser's storage, downloads and error card. Storage may be turned off or full, so every write reports whether it worked.
+//! The browser's storage, downloads, measurements and error card. Storage may be turned off or full, so every write reports whether it worked.
+
+pub mod element;
+pub mod files;
 
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use netsplit_chart_page::ChartView;
 use netsplit_lab::compare::side_by_side::{
     self, CompareTable, Difference, MetricComparison, Preset, ResultComparison,
 };
@@ -9,7 +10,7 @@ use netsplit_lab::results::checks::{CheckResult, Trend};
 use netsplit_lab::state::workspace::runs::Sides;
 
 use super::texts;
-use crate::inspect::charts::{ChartView, spread_choice};
+use crate::inspect::charts::spread_choice;
 use crate::state::widgets::buttons::link;
 use crate::state::widgets::icons::result_icon;
 use crate::state::widgets::prelude::*;

@@ -3,12 +3,12 @@
 
 mod texts;
 
+use netsplit_chart_page::ChartView;
 use netsplit_experiments::sweep_parameter::SweepParameter;
 use netsplit_lab::compare::sweep::presets::{self, Preset};
 use netsplit_lab::compare::sweep::{ParameterSweep, SweepRuns};
 use netsplit_lab::inspect::charts::formula_plot::{self, Plot};
 
-use crate::inspect::charts::ChartView;
 use crate::state::widgets::buttons::{link, press, toggle};
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::{Choice, options_with_more};

@@ -1,8 +1,8 @@
 //! Tests the parameter sweep panel together with its workers.
 
+use netsplit_chart::Form;
 use netsplit_checkers::VerdictKind;
 use netsplit_experiments::sweep::Outcome;
-use netsplit_lab::inspect::charts::chart::Form;
 use netsplit_lab::shell::To;
 use netsplit_lab::state::page::job_queue::JobQueue;
 use netsplit_lab::state::run::side::Side;

@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
+use netsplit_chart_page::ChartView;
 use netsplit_lab::inspect::charts::choice::{ChartKind, Kinds, TIME_RANGES};
 
-use super::{ChartView, texts};
+use super::texts;
 use crate::inspect::charts::{choice, spread_choice};
 use crate::state::widgets::buttons::press;
 use crate::state::widgets::prelude::*;

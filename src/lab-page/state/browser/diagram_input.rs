@@ -5,13 +5,14 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo::events::{EventListener, EventListenerOptions};
-use gloo::utils::{document_element, window};
+use gloo::utils::document_element;
+use netsplit_browser::element::{DEFAULT_FONT_SIZE, font_size};
+pub(crate) use netsplit_browser::element::{Watch, watch};
 use netsplit_lab::inspect::views::time_window::WindowIntent;
 use netsplit_lab::state::geometry::{Point, Size};
 use netsplit_lab::state::page::keystroke::Keystroke;
 use wasm_bindgen::JsCast;
-use wasm_bindgen::prelude::Closure;
-use web_sys::{Element, PointerEvent, ResizeObserver, WheelEvent};
+use web_sys::{Element, PointerEvent, WheelEvent};
 use yew::prelude::*;
 
 /// A pointer that moves less than this many pixels counts as a click.
@@ -20,7 +21,6 @@ const DRAG_THRESHOLD: f64 = 4.0;
 const WHEEL: f64 = 0.002;
 /// Pixels per line, for wheels that report lines.
 const LINE: f64 = 16.0;
-const DEFAULT_FONT: f64 = 16.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Gesture {
@@ -72,10 +72,7 @@ impl Pointers {
 
 /// How many CSS pixels make one unit of a diagram. Diagrams are laid out for the default font size, and grow with the page's.
 pub(crate) fn scale() -> f64 {
-    let style = window().get_computed_style(&document_element()).ok().flatten();
-    let size = style.and_then(|style| style.get_property_value("font-size").ok());
-    size.and_then(|size| size.trim_end_matches("px").parse().ok())
-        .map_or(1.0, |size: f64| size / DEFAULT_FONT)
+    font_size(&document_element()) / DEFAULT_FONT_SIZE
 }
 
 /// In the diagram's units, with `x` along the time axis.
@@ -212,28 +209,6 @@ fn listeners(plot: &Rc<Plot>) -> [EventListener; 6] {
 fn room(element: &Element) -> Size {
     let length = |pixels: i32| (f64::from(pixels) / scale()).floor();
     Size { width: length(element.client_width()), height: length(element.client_height()) }
-}
-
-/// Stops observing when it is dropped.
-pub(crate) struct Watch {
-    observer: ResizeObserver,
-    _callback: Closure<dyn FnMut()>,
-}
-
-impl Drop for Watch {
-    fn drop(&mut self) {
-        self.observer.disconnect();
-    }
-}
-
-/// Calls `act` immediately, and whenever the element is resized.
-pub(crate) fn watch(element: &Element, act: impl Fn(&Element) + 'static) -> Option<Watch> {
-    act(element);
-    let own = element.clone();
-    let callback = Closure::<dyn FnMut()>::new(move || act(&own));
-    let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;
-    observer.observe(element);
-    Some(Watch { observer, _callback: callback })
 }
 
 pub(crate) fn keystroke(event: &KeyboardEvent) -> Keystroke {

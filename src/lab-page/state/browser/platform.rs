@@ -6,6 +6,9 @@ use gloo::utils::{document, window};
 use js_sys::futures::spawn_local;
 use js_sys::{Function, Promise, Reflect};
 use netsplit_browser::Storage;
+pub(crate) use netsplit_browser::element::type_scale;
+use netsplit_browser::files::save_blob;
+pub(crate) use netsplit_browser::files::{blob, save};
 use netsplit_lab::state::geometry::Size;
 use netsplit_lab::state::page::announcer::Verbosity;
 use netsplit_lab::state::page::lab_base;
@@ -18,8 +21,8 @@ use netsplit_scenario::model::limits;
 use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, MessageId, NodeId, SiteId};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
-    Blob, CanvasRenderingContext2d, Element, Event, HtmlAnchorElement, HtmlCanvasElement, HtmlElement,
-    HtmlInputElement, ScrollLogicalPosition, Url,
+    Blob, CanvasRenderingContext2d, Element, Event, HtmlCanvasElement, HtmlElement, HtmlInputElement,
+    ScrollLogicalPosition, Url,
 };
 use yew::Callback;
 
@@ -142,14 +145,6 @@ pub(crate) fn set_root_attribute(name: &str, value: Option<&str>) {
         Some(value) => root.set_attribute(name, value),
         None => root.remove_attribute(name),
     };
-}
-
-/// Greater than 1 on a projector, or if the user has set a larger font size in the browser.
-pub(crate) fn type_scale() -> f64 {
-    let root = document().document_element();
-    let style = root.and_then(|root| window().get_computed_style(&root).ok().flatten());
-    let size = style.and_then(|style| style.get_property_value("font-size").ok()).unwrap_or_default();
-    size.trim_end_matches("px").parse().map_or(1.0, |size: f64| (size / 16.0).clamp(1.0, 4.0))
 }
 
 /// Page pixels per map pixel. The map is drawn larger on a projector, and smaller in a small embedded frame.
@@ -397,19 +392,6 @@ pub(crate) fn show_panics() {
     }));
 }
 
-pub(crate) fn save(name: &str, text: &str) {
-    if let Some(blob) = blob(text, if name.ends_with(".svg") { "image/svg+xml" } else { "" }) {
-        save_blob(name, &blob);
-    }
-}
-
-pub(crate) fn blob(text: &str, kind: &str) -> Option<Blob> {
-    let parts = js_sys::Array::of1(&JsValue::from_str(text));
-    let options = web_sys::BlobPropertyBag::new();
-    options.set_type(kind);
-    Blob::new_with_str_sequence_and_options(&parts, &options).ok()
-}
-
 /// Saves the SVG as a bitmap.
 pub(crate) fn save_pixels(name: String, svg: String, size: Size, refused: Callback<String>) {
     spawn_local(async move {
@@ -448,20 +430,6 @@ pub(crate) async fn png(canvas: &HtmlCanvasElement) -> Option<Blob> {
         }
     });
     pixels.await.ok()?.dyn_into().ok()
-}
-
-fn save_blob(name: &str, blob: &web_sys::Blob) {
-    let Ok(address) = Url::create_object_url_with_blob(blob) else { return };
-    if let Ok(link) = document().create_element("a").map(|link| link.unchecked_into::<HtmlAnchorElement>()) {
-        link.set_href(&address);
-        link.set_download(name);
-        link.click();
-    }
-    // By then the browser has started reading the blob.
-    gloo::timers::callback::Timeout::new(1_000, move || {
-        let _ = Url::revoke_object_url(&address);
-    })
-    .forget();
 }
 
 /// Defaults to two if the browser doesn't report a number.

@@ -5,13 +5,13 @@ mod part;
 mod table;
 pub(crate) mod texts;
 
+use netsplit_chart_page::ChartView;
 use netsplit_lab::state::page::site_address;
 use netsplit_lab::teach::guided::player::open_in_lab;
 use netsplit_scenes::Press;
 use netsplit_scenes::dialogue::{Button, Dialogue};
 use netsplit_scenes::scene::Cue;
 
-use crate::inspect::charts::ChartView;
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::terms::linked;
 use crate::state::widgets::translate_unless_number;

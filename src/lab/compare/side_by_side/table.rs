@@ -22,7 +22,7 @@ pub struct CompareTable {
     pub differs: Vec<Difference>,
     pub results: Vec<ResultComparison>,
     pub metrics: Vec<MetricComparison>,
-    pub charts: [crate::inspect::charts::chart::Chart; 2],
+    pub charts: [netsplit_chart::Chart; 2],
 }
 
 #[derive(Clone, Debug, PartialEq)]

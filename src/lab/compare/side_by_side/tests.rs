@@ -1,5 +1,6 @@
 //! Two runs side by side.
 
+use netsplit_chart::Chart;
 use netsplit_scenario::link;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Endpoint, EventId, NodeId};
@@ -8,7 +9,6 @@ use netsplit_sim::time::Time;
 
 use super::{CompareTable, Side, Sides};
 use crate::design::setup::controls::Entry;
-use crate::inspect::charts::chart::Chart;
 use crate::map::menu::model::Command;
 use crate::results::checks::Trend;
 use crate::shell::tests::driver::Driver;

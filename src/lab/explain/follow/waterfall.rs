@@ -1,5 +1,6 @@
 //! The waterfall: a row for each step of the request's critical path, and the totals by what the time was spent on.
 
+use netsplit_chart::axis::nice_at_least;
 use netsplit_scenario::request_trace::{Part, PartKind, RequestTrace, Spent};
 use netsplit_shards::route::Route;
 use netsplit_sim::history::{Many, Outcome};
@@ -8,7 +9,6 @@ use netsplit_sim::time::Span;
 use super::arrows::{Look, is_fan_out, routes};
 use super::fan_out::FanOutRows;
 use super::{texts, words};
-use crate::state::geometry::nice_at_least;
 use crate::state::run::Run;
 use crate::{describe, queries, units};
 

@@ -7,14 +7,13 @@
 
 use std::rc::Rc;
 
+use netsplit_chart::{Axis, Cell, Chart, Form, Place, Row, Series, Table};
 use netsplit_experiments::sweep::{Results, Sweep};
 use netsplit_scenario::claims::condition::Expression;
 use netsplit_scenes::cluster::curves::{self, Curves};
 use netsplit_sim::collections::sorting::InOrder;
 
 use super::texts;
-use crate::inspect::charts::chart::axis::Axis;
-use crate::inspect::charts::chart::{self, Cell, Chart, Form, Place, Row, Series, Table};
 use crate::units;
 
 const SEGMENTS: u32 = 60;
@@ -223,7 +222,7 @@ fn lay_out(
         title: title.to_owned(),
         about: unit.to_owned(),
         spoken: texts::spoken_plot(title, &across.title, unit, taken, of),
-        plots: vec![chart::Plot { across, up, series, ..Default::default() }],
+        plots: vec![netsplit_chart::Plot { across, up, series, ..Default::default() }],
         height: 226.0,
         places,
         table,

@@ -1,6 +1,7 @@
 //! Latency over time: a dot for every operation, placed by its end time and its latency. The chart shows either one run with
 //! its speed-of-light limit, or the two runs of a comparison.
 
+use netsplit_chart::{Axis, Band, Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use netsplit_scenario::metrics::{Point, PointOutcome, Quantity};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::CallKind;
@@ -10,8 +11,6 @@ use netsplit_sim::time::Time;
 
 use super::texts;
 use crate::describe::{self, Names};
-use crate::inspect::charts::chart::axis::Axis;
-use crate::inspect::charts::chart::{Band, Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use crate::state::run::Run;
 use crate::units;
 

@@ -4,7 +4,6 @@
 //! Rates are drawn only for finished windows. Faults and changes are drawn behind the lines, and the theoretical value over
 //! them if a formula applies to this run.
 
-pub mod chart;
 pub mod choice;
 pub mod formula_plot;
 pub mod latency;
@@ -14,16 +13,15 @@ pub(crate) mod texts;
 mod theory;
 pub mod visibility;
 
+use netsplit_chart::axis::nice_at_least;
+use netsplit_chart::{Axis, Band, Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use netsplit_scenario::metrics::availability::Outages;
 use netsplit_scenario::metrics::csv;
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::time::{Span, Time};
 
-use crate::inspect::charts::chart::axis::Axis;
-use crate::inspect::charts::chart::{Band, Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use crate::inspect::charts::latency::{dots, floors, past, places};
 use crate::inspect::charts::percentiles::{availability, spread};
-use crate::state::geometry::nice_at_least;
 use crate::state::page::effect::Effect;
 use crate::state::page::outbox::Outbox;
 use crate::state::run::Run;

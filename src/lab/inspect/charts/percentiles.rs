@@ -1,12 +1,11 @@
 //! Distributions by percentile, drawn in the style of HdrHistogram, and availability in nines.
 
+use netsplit_chart::{Axis, Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use netsplit_scenario::metrics::distribution::{Distribution, QUANTILES};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use super::texts;
-use crate::inspect::charts::chart::axis::Axis;
-use crate::inspect::charts::chart::{Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use crate::inspect::charts::choice::{QUANTITIES, quantity};
 use crate::state::run::Run;
 use crate::units;
@@ -31,9 +30,20 @@ fn nines(share: f64) -> f64 {
     (-libm::log10(1.0 - share)).min(NINES)
 }
 
+/// Percentiles by their number of nines, so that the tail has room.
+fn percentile_axis() -> Axis {
+    let ticks = [(0.0, "0"), (1.0, "90"), (2.0, "99"), (3.0, "99.9"), (4.0, "99.99")];
+    Axis {
+        title: texts::PERCENTILE.to_owned(),
+        to: NINES,
+        ticks: ticks.map(|(nines, text)| (nines, text.to_owned())).to_vec(),
+        ..Axis::default()
+    }
+}
+
 pub fn spread(runs: &[(&str, Distribution)], id: &str) -> Chart {
     let most = runs.iter().filter_map(|(_, measured)| measured.max_ms()).fold(0.0, f64::max);
-    let across = Axis::percentiles();
+    let across = percentile_axis();
     let mut series = Vec::new();
     for (place, (name, measured)) in runs.iter().enumerate() {
         // Beyond 1 − 1/n, every percentile would be the longest sample.

@@ -1,12 +1,12 @@
 //! The charts of a run.
 
+use netsplit_chart::drawing::{Drawing, Shape};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Client, Node, ProtocolChoice};
 use netsplit_sim::action::Action;
 use netsplit_sim::setup::{Mix, Pace, Position};
 
 use super::*;
-use crate::inspect::charts::chart::drawing::{Drawing, Shape};
 use crate::results::checks::highlighted_operations;
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;

@@ -129,6 +129,4 @@ texts! {
     and_operations(share) = " {share} of their operations succeeded.";
     served(share, nines, lost, operations) = "Clients were served {share} of the time: {nines:.1} nines, or {lost} of \
         downtime a year.{operations}";
-
-    CHANGED = "settings change or fault";
 }

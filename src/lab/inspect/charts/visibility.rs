@@ -1,6 +1,7 @@
 //! Time to visible: a row for each of the latest writes, with the acknowledgement and the moments when each replica
 //! showed it.
 
+use netsplit_chart::{Axis, Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use netsplit_scenario::WriteVisibility;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Call;
@@ -9,8 +10,6 @@ use netsplit_sim::time::Time;
 
 use super::texts;
 use crate::describe;
-use crate::inspect::charts::chart::axis::Axis;
-use crate::inspect::charts::chart::{Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use crate::state::run::Run;
 use crate::state::run::values::colours::HUES;
 

@@ -1,9 +1,9 @@
 //! The time window of the diagrams: it can be dragged and zoomed, or it follows the playhead. The space-time diagram
 //! and the timeline of the operations share it, so both show the same moments.
 
+use netsplit_chart::axis::nice_at_least;
 use netsplit_sim::time::Time;
 
-use crate::state::geometry::nice_at_least;
 use crate::units;
 
 /// The shortest window, in nanoseconds: far less than a message takes.

@@ -1,12 +1,12 @@
 //! Crashes from wear, and measurements during a run.
 
+use netsplit_chart::Cell;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Span;
 
 use super::*;
-use crate::inspect::charts::chart::Cell;
 use crate::shell::tests::driver::Driver;
 use crate::state::playback;
 use crate::state::run::selection::Target;

@@ -1,6 +1,6 @@
 //! The picture of the current stop: its one or two runs, the bar, and the legend.
 
-use netsplit_diagram_page::SizeWatch;
+use netsplit_diagram_page::watch_size;
 use netsplit_scenes::Performer;
 use netsplit_scenes::slider::SliderPlayer;
 use netsplit_scenes::slider::pane::Pane;
@@ -94,7 +94,7 @@ fn Room(props: &RoomProps) -> Html {
     use_effect_with(node.clone(), move |node| {
         let watch = node
             .cast()
-            .and_then(|element| SizeWatch::new(element, move |size| resized.emit((size.width, size.height))));
+            .and_then(|element| watch_size(&element, move |size| resized.emit((size.width, size.height))));
         move || drop(watch)
     });
     html! { <div class="sl-room" ref={node}>{ props.children.clone() }</div> }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use netsplit_chart_page::ChartView;
 use netsplit_experiments::real_systems::{Comparison, Measure, Point, TITLE};
 use netsplit_lab::check::validation::real_systems::RealSystems;
 use netsplit_lab::check::validation::real_systems::chart::scatter;
@@ -9,7 +10,6 @@ use netsplit_lab::state::page::route::Route;
 use netsplit_lab::state::page::site_address;
 
 use crate::check::validation::texts;
-use crate::inspect::charts::ChartView;
 use crate::state::browser::platform;
 use crate::state::widgets::buttons::press;
 use crate::state::widgets::prelude::*;

@@ -1,11 +1,10 @@
 //! The scatter plot of one measure: real values across, simulated values up.
 
+use netsplit_chart::{Axis, Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use netsplit_experiments::real_systems::{Comparison, Measure, Point};
 use netsplit_sim::collections::sorting::InOrder;
 
 use crate::check::validation::texts;
-use crate::inspect::charts::chart::axis::Axis;
-use crate::inspect::charts::chart::{Cell, Chart, Form, Place, Plot, Row, Series, Table};
 
 const HEIGHT: f64 = 280.0;
 /// Each system's colour and shape. The shapes aren't filled, so that points with the same values stay visible.
