@@ -1,6 +1,8 @@
-//! The Yew components of charts.
+//! The Yew components of charts. [`PlotView`] draws only a plot, so a page that uses it doesn't download [`ChartView`]'s legend,
+//! data table and saved files.
 
 mod figure;
+mod plot;
 mod texts;
 
 use netsplit_browser::element::watch;
@@ -9,6 +11,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 pub use figure::{ChartProps, ChartView};
+pub use plot::{PlotProps, PlotView};
 
 fn shape(shape: &Shape) -> Html {
     match shape {

@@ -16,8 +16,13 @@ pub struct Axis {
 impl Axis {
     /// From zero to a round number that is at least `most`.
     pub fn from_zero(most: f64) -> Self {
+        Self::in_steps(most, 4)
+    }
+
+    /// Like [`Self::from_zero`], with at most this many steps between the ticks.
+    pub fn in_steps(most: f64, steps: u32) -> Self {
         let most = if most > 0.0 { most } else { 1.0 };
-        let step = nice_at_least(most / 4.0);
+        let step = nice_at_least(most / f64::from(steps));
         let count = libm::ceil(most / step - 1e-9) as u32;
         let tick = |number: u32| (step * f64::from(number), units::tick(step * f64::from(number)));
         Self { to: step * f64::from(count), ticks: (0..=count).map(tick).collect(), ..Self::default() }
@@ -61,6 +66,26 @@ impl Axis {
         Self { from, to, ticks, ..Self::default() }
     }
 
+    /// From zero to `top`, with a tick at each end.
+    pub fn ends(top: f64, label: &dyn Fn(f64) -> String) -> Self {
+        Self { to: top, ticks: vec![(0.0, label(0.0)), (top, label(top))], ..Self::default() }
+    }
+
+    /// The stops of a slider, of which there are at least two. Numbers are to scale if their labels have room, so that a curve
+    /// keeps its shape. The axis runs from 0 to 1.
+    pub fn stops(labels: Vec<String>) -> Self {
+        let number = |label: &String| label.trim_end_matches('%').parse::<u32>().ok().map(f64::from);
+        let numbers: Option<Vec<f64>> = labels.iter().map(number).collect();
+        let range = |all: &[f64]| all[all.len() - 1] - all[0];
+        let have_room =
+            |all: &Vec<f64>| all.windows(2).all(|pair| pair[1] - pair[0] > range(all).max(0.0) / 8.0);
+        let all =
+            numbers.filter(have_room).unwrap_or_else(|| (0..labels.len()).map(|stop| stop as f64).collect());
+        let count = all.len() as f64;
+        let positions = all.iter().map(|x| (0.5 + (count - 1.0) * (x - all[0]) / range(&all)) / count);
+        Self { to: 1.0, ticks: positions.zip(labels).collect(), ..Self::default() }
+    }
+
     /// A row for each name, the first on top.
     pub fn rows(names: impl Iterator<Item = String>) -> Self {
         let ticks: Vec<(f64, String)> = names.enumerate().map(|(row, name)| (row as f64, name)).collect();
@@ -77,6 +102,12 @@ impl Axis {
         share.clamp(0.0, 1.0)
     }
 
+    /// The index of the tick that is nearest to a position, if the ticks ascend.
+    pub fn nearest_tick(&self, share: f64) -> usize {
+        let middle = |pair: &[(f64, String)]| self.share(pair[0].0).midpoint(self.share(pair[1].0));
+        self.ticks.windows(2).filter(|pair| share > middle(pair)).count()
+    }
+
     pub fn value(&self, share: f64) -> f64 {
         if self.is_log {
             self.from * libm::pow(self.to / self.from, share)
@@ -84,6 +115,15 @@ impl Axis {
             self.from + (self.to - self.from) * share
         }
     }
+}
+
+/// The top of an axis without ticks in between, such as 150 or 800. It is at least `least`.
+pub fn round_top(highest: f64, least: f64) -> f64 {
+    let needed = highest.max(least);
+    let power = libm::pow(10.0, libm::log10(needed).floor());
+    let step = if power >= 10.0 * least && needed < 3.0 * power { power / 2.0 } else { power };
+    // A value may be a hair above the top, which is better than a scale that is a third empty.
+    (0.99 * needed / step).ceil() * step
 }
 
 /// Keeps a rounding error from moving a round number to the next one.
@@ -123,6 +163,15 @@ mod tests {
         assert!((axis.to - 20.0).abs() < 1e-9);
         assert_eq!(texts(&Axis::time(Time(600_000_000), Time(4_200_000_000))), ["1", "2", "3", "4 s"]);
         assert!(Axis::from_zero(0.0).to > 0.0);
+    }
+
+    #[test]
+    fn a_position_belongs_to_the_nearest_stop() {
+        let axis = Axis::stops(["1", "2", "4", "8"].map(str::to_owned).to_vec());
+        assert_eq!(
+            [-0.5, 0.17, 0.19, 0.65, 0.67, 2.0].map(|share| axis.nearest_tick(share)),
+            [0, 0, 1, 2, 3, 3]
+        );
     }
 
     #[test]

@@ -14,6 +14,8 @@ pub(super) const FONT_SIZE: f64 = 11.0;
 /// How near a pointer has to be to a mark, in pixels.
 const REACH: f64 = 14.0;
 const LINE: f64 = 13.0;
+/// The distance from a point to its label.
+const LABEL_GAP: f64 = 13.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Shape {
@@ -27,6 +29,7 @@ pub struct Drawing {
     pub size: (f64, f64),
     pub areas: Vec<Rect>,
     pub shapes: Vec<Shape>,
+    font_size: f64,
 }
 
 fn longest<'a>(texts: impl Iterator<Item = &'a str>) -> f64 {
@@ -59,11 +62,25 @@ impl Drawing {
             size: (width, height * rows as f64),
             areas: (0..chart.plots.len()).map(area).collect(),
             shapes: Vec::new(),
+            font_size: FONT_SIZE,
         };
         for (plot, area) in chart.plots.iter().zip(drawing.areas.clone()) {
             drawing.plot(plot, area);
         }
         drawing
+    }
+
+    /// A single plot that fills the whole size. Its ticks and titles lie outside, so the page must leave margins for them.
+    pub fn without_margins(plot: &Plot, size: (f64, f64), font_size: f64) -> Self {
+        let area = Rect::new(0.0, 0.0, size.0, size.1);
+        let mut drawing = Self { size, areas: vec![area], shapes: Vec::new(), font_size };
+        drawing.plot(plot, area);
+        drawing
+    }
+
+    /// The baseline of a text whose middle is at `y`.
+    fn baseline(&self, y: f64) -> f64 {
+        y + 3.5 * self.font_size / FONT_SIZE
     }
 
     fn path(&mut self, class: impl Into<String>, path: String) {
@@ -89,7 +106,7 @@ impl Drawing {
             let y = plot.y(area, *value);
             if (last - y).abs() >= LINE - 1.0 {
                 self.path("grid", format!("M{left:.1} {y:.1}H{right:.1}"));
-                self.text("up", (left - 5.0, y + 3.5), text);
+                self.text("up", (left - 5.0, self.baseline(y)), text);
                 last = y;
             }
         }
@@ -123,11 +140,25 @@ impl Drawing {
                     let bar_width = plot.x(area, plot.across.from + bar_width) - left - 0.6;
                     self.path(series.class(), bars(&points, bar_width.max(0.4), area));
                 }
+                Form::Sign(text) => {
+                    for (x, y) in present(&points) {
+                        self.text(series.class(), (x, self.baseline(y)), text);
+                    }
+                }
+                Form::Label(text) => present(&points).for_each(|at| self.label(series, at, text, area)),
                 form => self.path(series.class(), path(form, &points)),
             }
         }
         self.path("now", upright(plot.now.as_slice()));
         self.ends(plot, area);
+    }
+
+    /// The label is a little above or below its point, to keep clear of a line that runs level through it.
+    fn label(&mut self, series: &Series, (x, y): (f64, f64), text: &str, area: Rect) {
+        let centre = area.centre();
+        let (side, dx) = if x > centre.x { ("before", -LABEL_GAP) } else { ("after", LABEL_GAP) };
+        let dy = if y < centre.y { 0.7 } else { -0.7 } * self.font_size;
+        self.text(format!("{side} {}", series.class()), (x + dx, self.baseline(y + dy)), text);
     }
 
     /// Names that would overlap share a box.
@@ -160,7 +191,7 @@ impl Drawing {
     fn ends(&mut self, plot: &Plot, area: Rect) {
         let end = |series: &&Series| {
             let last = series.points.iter().rev().find_map(|(_, value)| *value).unwrap_or(plot.up.from);
-            plot.y(area, last) + 3.5
+            self.baseline(plot.y(area, last))
         };
         // Leaves room for the name of a series that has no values yet.
         let named = plot.series.iter().filter(|series| !series.end.is_empty() && !series.points.is_empty());
@@ -255,6 +286,8 @@ impl Series {
             Form::Intervals => "intervals",
             Form::Bars(_) => "bars",
             Form::Names(_) => "names",
+            Form::Sign(_) => "sign",
+            Form::Label(_) => "label",
         };
         format!("{form} {}", self.ink)
     }
@@ -271,6 +304,10 @@ impl Series {
     }
 }
 
+fn present(points: &[(f64, Option<f64>)]) -> impl Iterator<Item = (f64, f64)> {
+    points.iter().filter_map(|(x, y)| Some((*x, (*y)?)))
+}
+
 fn bars(points: &[(f64, Option<f64>)], wide: f64, area: Rect) -> String {
     let bottom = area.bottom();
     let bar = |(x, y): &(f64, Option<f64>)| {
@@ -281,7 +318,6 @@ fn bars(points: &[(f64, Option<f64>)], wide: f64, area: Rect) -> String {
 
 /// Joins the points into one path, so that hundreds of them need only one element.
 fn path(form: &Form, points: &[(f64, Option<f64>)]) -> String {
-    let present = points.iter().filter_map(|(x, y)| Some((*x, (*y)?)));
     match form {
         Form::Line | Form::Area => {
             let mut path = String::new();
@@ -296,14 +332,14 @@ fn path(form: &Form, points: &[(f64, Option<f64>)]) -> String {
             path
         }
         Form::Intervals => {
-            let ends: Vec<(f64, f64)> = present.collect();
+            let ends: Vec<(f64, f64)> = present(points).collect();
             let interval = |pair: &[(f64, f64)]| {
                 format!("M{:.1} {:.1}h6m-3 0V{:.1}m-3 0h6", pair[0].0 - 3.0, pair[0].1, pair[1].1)
             };
             ends.chunks_exact(2).map(interval).collect()
         }
-        Form::Each(_, outline) => present.map(|(x, y)| format!("M{x:.1} {y:.1}{outline}")).collect(),
-        Form::Bars(_) | Form::Names(_) => String::new(),
+        Form::Each(_, outline) => present(points).map(|(x, y)| format!("M{x:.1} {y:.1}{outline}")).collect(),
+        Form::Bars(_) | Form::Names(_) | Form::Sign(_) | Form::Label(_) => String::new(),
     }
 }
 

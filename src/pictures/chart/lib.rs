@@ -1,9 +1,11 @@
 //! A chart as plain data. Values are kept with their axes; [`drawing`] turns them into pixels, and [`mod@file`] into files.
+//! A [`trend`] is the plot of a slider.
 
 pub mod axis;
 pub mod drawing;
 pub mod file;
 mod texts;
+pub mod trend;
 
 use netsplit_scenario::describe::units;
 use netsplit_sim::ids::OpId;
@@ -67,6 +69,10 @@ pub enum Form {
     Bars(f64),
     /// A name in a box for each value. Names that would overlap share a box.
     Names(Vec<String>),
+    /// This text in place of each value.
+    Sign(&'static str),
+    /// This text beside each value, on the side that has more room.
+    Label(&'static str),
 }
 
 impl Form {

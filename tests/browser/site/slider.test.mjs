@@ -33,12 +33,12 @@ journey('a drag changes the picture, the readings and the caption together, and 
   await expect(page.locator('.sv-server')).toHaveCount(1);
   await expect(page.locator('.sl-value').first()).toHaveText('100/s');
   await page.mouse.up();
-  await expect(page.locator('.sl-unknown')).toHaveCount(0);
+  await expect(page.locator('.sl-plot .unknown')).toHaveCount(0);
   await page.keyboard.press('ArrowRight');
   await isAt(page, 's2');
   await page.reload();
   await says(page, 'Two servers share');
-  await expect(page.locator('.sl-guess')).toBeVisible();
+  await expect(page.locator('.sl-plot .label.prediction')).toBeVisible();
   await assertGood(page, '#front');
   await page.click('.sl-legend a');
   await page.waitForSelector('[data-run-hash][data-replaying="false"]');

@@ -10,7 +10,6 @@ texts! {
     PAUSE = "Pause";
     PLAY = "Play";
     LAB = "Lab";
-    YOUR_PREDICTION = "your prediction";
     MET = "target met";
     MISSED = "target missed";
     PREDICT_FIRST = " (predict first)";

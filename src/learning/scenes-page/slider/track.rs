@@ -6,14 +6,14 @@ use yew::prelude::*;
 
 use super::{Input, percent, texts};
 
-/// An SVG as wide as the x axis, in which a click or a drag moves the slider.
+/// An area as wide as the x axis, in which a click or a drag moves the slider.
 pub(super) fn drag_area(player: &SliderPlayer, input: &Callback<Input>, content: Html) -> Html {
-    let positions = player.round().positions();
+    let axis = player.round().axis();
     // The content ignores the pointer, so the target is the area itself.
     let onclick = input.reform(move |event: MouseEvent| {
         let share =
             f64::from(event.offset_x()) / f64::from(event.target_unchecked_into::<Element>().client_width());
-        Input::Point(positions.windows(2).filter(|pair| share > pair[0].midpoint(pair[1])).count())
+        Input::Point(axis.nearest_tick(share))
     });
     let onpointerdown = |event: PointerEvent| {
         // This fails only if the pointer is already gone.
@@ -27,13 +27,13 @@ pub(super) fn drag_area(player: &SliderPlayer, input: &Callback<Input>, content:
             point.emit(event.into());
         }
     };
-    html! { <div class="sl-area" {onpointerdown} {onpointermove} {onclick}><svg aria-hidden="true">{ content }</svg></div> }
+    html! { <div class="sl-area" {onpointerdown} {onpointermove} {onclick}>{ content }</div> }
 }
 
 pub(super) fn view(player: &SliderPlayer, input: &Callback<Input>) -> Html {
     let (round, current) = (player.round(), player.stop());
-    let positions = round.positions();
-    let x = |stop: usize| percent(positions[stop]);
+    let axis = round.axis();
+    let x = |stop: usize| percent(axis.ticks[stop].0);
     let mark = |stop: usize| {
         html! {
             <>
@@ -43,11 +43,11 @@ pub(super) fn view(player: &SliderPlayer, input: &Callback<Input>) -> Html {
         }
     };
     let content = html! {
-        <>
+        <svg aria-hidden="true">
             <line class="sl-rail" x1={x(0)} x2={x(round.stops.len() - 1)} y1="32%" y2="32%" />
             { for (0..round.stops.len()).map(mark) }
             <svg class="sl-handle" x={x(current)} y="32%"><circle r="14" /><path d="M-8 0H8M-4 -4L-8 0L-4 4M4 -4L8 0L4 4" /></svg>
-        </>
+        </svg>
     };
     html! {
         <div class="sl-track" role="slider" tabindex="0" aria-label={round.label.clone()} aria-disabled={player.is_locked().to_string()}

@@ -3,6 +3,8 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
+use netsplit_chart::Axis;
+use netsplit_chart::trend::{Prediction, Trend};
 use netsplit_scenario::Problem;
 use netsplit_scenario::claims::condition::Measure;
 use netsplit_scenario::claims::template::Value;
@@ -136,6 +138,26 @@ impl SliderPlayer {
         let guesses =
             beats.flat_map(|beat| &beat.guesses).filter_map(|guess| guess.y.filter(|_| guess.plot == plot));
         Some(own.top(guesses.fold(values.reduce(f64::max)?, f64::max)))
+    }
+
+    /// A plot with the stops that the reader has seen, and their prediction. `None` without readings.
+    pub fn trend(&self, plot: usize) -> Option<Trend> {
+        let (top, round) = (self.top(plot)?, self.round());
+        let (own, stops) = (&round.plots[plot], 0..round.stops.len());
+        let curve = |series: &Series| stops.clone().map(|stop| self.value(series, stop)).collect();
+        let prediction = |Guess { stop, y, .. }| {
+            let value = y.or_else(|| self.value(&own.curves[0], stop))?;
+            Some(Prediction { stop, value, label: super::texts::YOUR_PREDICTION })
+        };
+        Some(Trend {
+            stops: round.axis(),
+            scale: Axis::ends(top, &|value| own.unit.rounded(value)),
+            curves: own.curves.iter().map(curve).collect(),
+            current: self.stop,
+            unknown: stops.filter(|stop| !self.is_plotted(*stop)).collect(),
+            target: own.target,
+            prediction: self.guess.filter(|guess| guess.plot == plot).and_then(prediction),
+        })
     }
 
     /// One for each side of the current stop; `None` if that side has no run.

@@ -1,5 +1,7 @@
 //! The plots above the slider and the bar under the picture: their fields, units and scales.
 
+use netsplit_chart::axis::round_top;
+use netsplit_chart::trend::Target;
 use netsplit_scenario::claims::condition::Expression;
 use netsplit_scenario::describe::units::{grouped, ms, percent, three_digits};
 use netsplit_scenario::format::fields::Fields;
@@ -28,12 +30,6 @@ pub struct Bar {
 pub struct Series {
     pub name: String,
     pub y: Expression,
-}
-
-#[derive(Clone, Copy)]
-pub enum Target {
-    AtMost(f64),
-    AtLeast(f64),
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -90,14 +86,8 @@ impl Plot {
     pub(super) fn top(&self, highest: f64) -> f64 {
         let limit = self.target.map_or(0.0, |(Target::AtMost(limit) | Target::AtLeast(limit))| limit);
         let least = if matches!(self.unit, Unit::Percent | Unit::Ms) { 0.01 } else { 1.0 };
-        let needed = highest.max(limit).max(least);
-        if needed <= self.max {
-            return self.max;
-        }
-        let power = libm::pow(10.0, libm::log10(needed).floor());
-        let step = if power >= 10.0 * least && needed < 3.0 * power { power / 2.0 } else { power };
-        // A point may be a hair above the top, which is better than a scale that is a third empty.
-        (0.99 * needed / step).ceil() * step
+        let needed = highest.max(limit);
+        if needed.max(least) <= self.max { self.max } else { round_top(needed, least) }
     }
 }
 
@@ -109,15 +99,6 @@ impl Bar {
             Some(Series { name, y: parsed(fields, "y", Expression::parse).pop()? })
         });
         Self { unit: Unit::read(fields), parts: parts.into_iter().flatten().collect() }
-    }
-}
-
-impl Target {
-    pub fn is_met_by(self, value: f64) -> bool {
-        match self {
-            Self::AtMost(limit) => value <= limit,
-            Self::AtLeast(limit) => value >= limit,
-        }
     }
 }
 

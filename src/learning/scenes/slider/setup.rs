@@ -1,5 +1,6 @@
 //! Reads the `[slider]` table of a scene, and the tables of its beats.
 
+use netsplit_chart::Axis;
 use netsplit_scenario::claims::condition::Condition;
 use netsplit_scenario::format::fields::{self, Fields, Reader};
 use netsplit_scenario::format::read;
@@ -214,21 +215,9 @@ impl Round {
         }
     }
 
-    /// Each stop's place on the x axis, from 0 to 1. Numbers are to scale if their labels have room, so that a curve keeps its shape.
-    pub fn positions(&self) -> Vec<f64> {
-        let numbers: Option<Vec<f64>> = self
-            .stops
-            .iter()
-            .map(|stop| stop.label.trim_end_matches('%').parse::<u32>().ok().map(f64::from))
-            .collect();
-        let range = |all: &[f64]| all[all.len() - 1] - all[0];
-        let have_room =
-            |all: &Vec<f64>| all.windows(2).all(|pair| pair[1] - pair[0] > range(all).max(0.0) / 8.0);
-        let all = numbers
-            .filter(have_room)
-            .unwrap_or_else(|| (0..self.stops.len()).map(|stop| stop as f64).collect());
-        let count = all.len() as f64;
-        all.iter().map(|x| (0.5 + (count - 1.0) * (x - all[0]) / range(&all)) / count).collect()
+    /// The x axis of the slider and of the plots.
+    pub fn axis(&self) -> Axis {
+        Axis::stops(self.stops.iter().map(|stop| stop.label.clone()).collect())
     }
 
     pub(super) fn stop(&self, name: &str) -> Option<usize> {

@@ -210,9 +210,10 @@ fn numbers_are_to_scale_unless_their_labels_would_collide() {
     let percents = |id| -> Vec<_> {
         SliderPlayer::new(scene(id), &COURSE)
             .round()
-            .positions()
+            .axis()
+            .ticks
             .iter()
-            .map(|x| (x * 100.0).round() as u8)
+            .map(|(x, _)| (x * 100.0).round() as u8)
             .collect()
     };
     assert_eq!(percents("table"), [13, 23, 45, 88]);

@@ -5,6 +5,7 @@ use netsplit_texts::texts;
 texts! {
     TRY_STOP = "Try {stop}";
     back_to_stop(stop, unit) = "Now try {stop}{unit}";
+    YOUR_PREDICTION = "your prediction";
     EXAMPLE_PRICES = "example prices";
     at_most(value) = "target: at most {value}";
     at_least(value) = "target: at least {value}";

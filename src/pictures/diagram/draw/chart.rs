@@ -1,5 +1,6 @@
 //! Draws a line chart in the diagram's style, for a result that takes many runs.
 
+use netsplit_chart::Axis;
 use netsplit_scenario::describe::units;
 use netsplit_sim::collections::sorting::InOrder;
 
@@ -44,22 +45,21 @@ impl Chart {
         let width = (canvas.width - widest - 56.0).min(760.0);
         let plot = Rect::new((canvas.width - width - widest + 36.0) / 2.0, 34.0, width, paper.size.1 - 80.0);
         let most =
-            self.series.iter().flat_map(|(_, values)| values).fold(1e-9_f64, |most, value| most.max(*value));
-        let steps = (-2..9).flat_map(|power| [1.0, 2.0, 5.0].map(|digit| digit * 10_f64.powi(power)));
-        let step = steps.into_iter().find(|step| step * 5.0 >= most).unwrap_or(most);
-        let (lines, first, last) = ((most / step).ceil(), self.x[0], self.x[self.x.len() - 1]);
+            self.series.iter().flat_map(|(_, values)| values).fold(0.01_f64, |most, value| most.max(*value));
+        let (first, last) = (self.x[0], self.x[self.x.len() - 1]);
+        let (across, up) = (Axis { from: first, to: last, ..Axis::default() }, Axis::in_steps(most, 5));
         let point = |x: f64, y: f64| Point {
-            x: plot.x + plot.width * (x - first) / (last - first),
-            y: plot.y + plot.height * (1.0 - y / (lines * step)),
+            x: plot.x + plot.width * across.share(x),
+            y: plot.y + plot.height * (1.0 - up.share(y)),
         };
         let write = |paper: &mut Paper, class: &str, text: &str, centres: &[Point]| {
             if let Some(place) = paper.first_free(paper.measure(text), centres.iter().copied()) {
                 paper.text(class, place, text);
             }
         };
-        for y in (0..=lines as u32).map(|line| f64::from(line) * step) {
+        for &(y, ref text) in &up.ticks {
             paper.path("sd-lane", &[point(first, y), point(last, y)]);
-            write(&mut paper, "sd-quiet sd-small", &units::tick(y), &[point(first, y) + (-22.0, 0.0)]);
+            write(&mut paper, "sd-quiet sd-small", text, &[point(first, y) + (-22.0, 0.0)]);
         }
         for &x in &self.x {
             write(&mut paper, "sd-quiet sd-small", &units::tick(x), &[point(x, 0.0) + (0.0, 15.0)]);
