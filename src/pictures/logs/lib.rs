@@ -1,9 +1,13 @@
-//! The logs of all replicas side by side: where they diverge, and whose entries will be overwritten.
+//! The logs of all replicas side by side: where they diverge, and whose entries will be overwritten. The lab draws
+//! their [`Table`] as HTML, and the space-time diagram draws it as SVG.
 
+mod table;
+
+use netsplit_scenario::PlayedRun;
 use netsplit_sim::frame::{EntryView, LogView, NodeFrame, Status};
 use netsplit_sim::ids::{NodeId, Version};
 
-use crate::state::run::Run;
+pub use table::{Entry, Row, Slot, Table};
 
 /// How an entry compares with those of the other logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,12 +33,12 @@ pub struct Logs {
 
 impl Logs {
     /// Empty if the protocol keeps no logs, or each shard has its own.
-    pub fn of(run: &Run, nodes: &[&NodeFrame]) -> Self {
-        Self::from_views(nodes, nodes.iter().map(|node| run.session.inspect(node.id).log).collect())
+    pub fn of(run: &PlayedRun, nodes: &[&NodeFrame]) -> Self {
+        Self::from_views(nodes, nodes.iter().map(|node| run.inspect(node.id).log).collect())
     }
 
     /// Like [`Self::of`], for nodes that have been inspected already.
-    pub(crate) fn from_views(nodes: &[&NodeFrame], logs: Vec<Option<LogView>>) -> Self {
+    pub fn from_views(nodes: &[&NodeFrame], logs: Vec<Option<LogView>>) -> Self {
         if nodes.iter().any(|node| node.replica.sharding.is_some()) || logs.iter().all(Option::is_none) {
             return Self::default();
         }
@@ -42,7 +46,7 @@ impl Logs {
         Self::new(ids.zip(logs.into_iter().map(Option::unwrap_or_default)).collect(), leader(nodes))
     }
 
-    fn new(logs: Vec<(NodeId, LogView)>, leader: Option<NodeId>) -> Self {
+    pub fn new(logs: Vec<(NodeId, LogView)>, leader: Option<NodeId>) -> Self {
         let leading = logs.iter().find(|(node, _)| Some(*node) == leader).map(|(_, log)| log);
         let doomed = |log| leading.and_then(|leading| first_overwritten(leading, log)).unwrap_or(u64::MAX);
         let doomed: Vec<u64> = logs.iter().map(|(_, log)| doomed(log)).collect();
@@ -96,18 +100,18 @@ impl Logs {
     }
 
     /// Each log's entry at an index.
-    pub(crate) fn row(&self, index: u64) -> impl Iterator<Item = Cell<'_>> {
+    pub fn row(&self, index: u64) -> impl Iterator<Item = Cell<'_>> {
         (0..self.logs.len()).map(move |log| self.cell(log, index))
     }
 
     /// An entry of the log at this position in the list.
-    pub(crate) fn cell(&self, log: usize, index: u64) -> Cell<'_> {
+    fn cell(&self, log: usize, index: u64) -> Cell<'_> {
         let log = &self.logs[log];
         Some((at(&log.1, index)?, state(log, index)))
     }
 }
 
-pub(crate) fn end(log: &LogView) -> u64 {
+fn end(log: &LogView) -> u64 {
     log.entries.last().map_or(log.compacted, |entry| entry.index)
 }
 

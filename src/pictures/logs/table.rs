@@ -1,23 +1,27 @@
-//! The logs in an [`Overview`]: the same few indexes of every node's log, so that entries that should be equal line up.
+//! The same few indexes of every node's log, so that entries that should be equal line up.
 
 use std::ops::Range;
 
-use super::Overview;
-use crate::inspect::views::replicas::log::{Logs, State, end};
+use netsplit_sim::frame::LogView;
+use netsplit_sim::ids::{NodeId, OpId};
+
+use crate::{Known, Logs, State, end};
 
 /// How many common entries are shown before the first that differs.
 const BEFORE: u64 = 2;
 
-pub struct LogWindow {
+pub struct Table {
     pub indexes: Range<u64>,
-    /// See [`netsplit_sim::frame::LogView::commit_rule`].
+    /// In the order of the logs.
+    pub rows: Vec<Row>,
+    /// See [`LogView::commit_rule`].
     pub commit_rule: &'static str,
     /// Whether the protocol reports which entries the backups have acknowledged.
     pub has_acknowledgements: bool,
 }
 
-pub struct LogRow {
-    /// One for each index of the window.
+pub struct Row {
+    /// One for each index of the table.
     pub slots: Vec<Slot>,
     pub committed: u64,
     /// The index of its last entry.
@@ -34,6 +38,7 @@ pub enum Slot {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub term: Option<u64>,
+    pub op: Option<OpId>,
     pub text: String,
     /// As far as this node knows.
     pub is_committed: bool,
@@ -43,51 +48,56 @@ pub struct Entry {
     pub is_doomed: bool,
 }
 
-/// The indexes after `from`. By default, the newest, or those where the logs diverge if that is earlier.
-pub(super) fn window(logs: &Logs, entries: usize, from: Option<usize>) -> Range<u64> {
-    let entries = entries.max(1) as u64;
-    let newest = (logs.end() + 1).saturating_sub(entries);
-    let diverging = logs.part().map(|index| index.saturating_sub(BEFORE.min(entries - 1)));
-    let chosen = from.map(|from| (from as u64).saturating_add(1));
-    let first = chosen.or(diverging).map_or(newest, |index| index.min(newest)).max(1);
-    first..first + entries
-}
+impl Logs {
+    /// The indexes after `from`. By default, the newest, or those where the logs diverge if that is earlier.
+    pub fn window(&self, entries: usize, from: Option<usize>) -> Range<u64> {
+        let entries = entries.max(1) as u64;
+        let diverging = self.part().map(|index| index.saturating_sub(BEFORE.min(entries - 1)));
+        let chosen = from.map(|from| (from as u64).saturating_add(1));
+        let newest = self.newest(entries).start;
+        let first = chosen.or(diverging).map_or(newest, |index| index.min(newest)).max(1);
+        first..first + entries
+    }
 
-impl Overview {
-    /// `logs` are those of the rows, in the same order.
-    pub(crate) fn add_logs(&mut self, logs: &Logs, indexes: Range<u64>, marks_doomed: bool) {
-        // With two primaries, only the newer one's knowledge counts.
-        let primaries = self.rows.iter().zip(logs.each()).filter(|(row, _)| row.leads);
-        let primary = primaries.max_by_key(|(row, _)| row.term).map(|(_, log)| log);
+    /// The last indexes of the longest log.
+    pub fn newest(&self, entries: u64) -> Range<u64> {
+        let last = self.end().max(entries);
+        last + 1 - entries..last + 1
+    }
+
+    /// `primary` is the node whose record of acknowledgements counts.
+    pub fn table(&self, indexes: Range<u64>, primary: Option<NodeId>) -> Table {
+        let primary: Option<&LogView> = self.logs.iter().find(|log| Some(log.0) == primary).map(|log| &log.1);
         let acknowledged = primary.map_or(&[][..], |log| &log.acknowledged);
-        for (place, (row, log)) in self.rows.iter_mut().zip(logs.each()).enumerate() {
-            let acknowledged = acknowledged.iter().find(|(node, _)| *node == row.id).map_or(0, |(_, to)| *to);
-            let slot = |index| match logs.cell(place, index) {
+        let row = |(place, (node, log, ..)): (usize, &Known)| {
+            let acknowledged =
+                acknowledged.iter().find(|(backup, _)| backup == node).map_or(0, |(_, to)| *to);
+            let slot = |index| match self.cell(place, index) {
                 Some((entry, state)) => Slot::Entry(Entry {
                     term: entry.term,
+                    op: entry.op,
                     text: entry.text.clone(),
                     is_committed: index <= log.committed,
                     is_acknowledged: index <= acknowledged,
-                    is_doomed: marks_doomed && state == State::Doomed,
+                    is_doomed: state == State::Doomed,
                 }),
                 None if index <= end(log) => Slot::InSnapshot,
                 None => Slot::Empty,
             };
-            row.log = Some(LogRow {
-                slots: indexes.clone().map(slot).collect(),
-                committed: log.committed,
-                end: end(log),
-            });
-        }
-        self.log = primary.or(logs.each().next()).map(|log| LogWindow {
-            indexes,
-            commit_rule: log.commit_rule,
+            Row { slots: indexes.clone().map(slot).collect(), committed: log.committed, end: end(log) }
+        };
+        Table {
+            rows: self.logs.iter().enumerate().map(row).collect(),
+            commit_rule: primary.or(self.each().next()).map_or("", |log| log.commit_rule),
             has_acknowledgements: !acknowledged.is_empty(),
-        });
+            indexes,
+        }
     }
+}
 
-    /// Whether any slot that is shown passes a test. The legend explains only the symbols that appear.
-    pub fn has_slot(&self, test: impl Fn(&Slot) -> bool) -> bool {
-        self.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.slots).any(test)
+impl Table {
+    pub fn entries_mut(&mut self) -> impl Iterator<Item = &mut Entry> {
+        let slots = self.rows.iter_mut().flat_map(|row| &mut row.slots);
+        slots.filter_map(|slot| if let Slot::Entry(entry) = slot { Some(entry) } else { None })
     }
 }

@@ -1,11 +1,11 @@
 //! Shows two logs at the entry where they diverge. They stay after the partition heals, so that the user can watch the old
 //! entries being discarded.
 
+use netsplit_logs::{Logs, State};
 use netsplit_sim::frame::NodeFrame;
 use netsplit_sim::ids::NodeId;
 
 use super::{Why, texts};
-use crate::inspect::views::replicas::log::{Logs, State};
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
 use crate::{describe, units};
@@ -34,7 +34,7 @@ impl Why {
         let run = &workspace.runs[side];
         let (leader, now) = (run.leader().filter(|_| !workspace.clock.rebuilding)?, run.session.now());
         let node = |id: NodeId| &run.frame.nodes[id.index()];
-        let logs = |id: NodeId| Logs::of(run, &[node(id), node(leader)]);
+        let logs = |id: NodeId| Logs::of(&run.session, &[node(id), node(leader)]);
         let behind = run.frame.nodes.iter().filter(|other| other.replica.term < node(leader).replica.term);
         let divergence_of = |other: &NodeFrame| {
             let logs = logs(other.id);

@@ -5,7 +5,6 @@ pub mod code;
 pub mod events;
 pub mod node_state;
 pub mod operations;
-pub mod replicas;
 pub mod selected_write;
 pub mod spacetime;
 pub(crate) mod texts;
@@ -15,9 +14,8 @@ use crate::inspect::charts::Charts;
 use crate::state::run::Run;
 use code::Code;
 use events::EventLog;
-use node_state::Focus;
+use node_state::{Focus, Paging};
 use operations::Operations;
-use replicas::Replicas;
 use spacetime::SpaceTime;
 
 /// The views of one run. Their settings survive when the run is replaced.
@@ -27,7 +25,7 @@ pub struct Views {
     pub spacetime: SpaceTime,
     pub operations: Operations,
     pub events: EventLog,
-    pub replicas: Replicas,
+    pub paging: Paging,
     pub code: Code,
     pub charts: Charts,
 }

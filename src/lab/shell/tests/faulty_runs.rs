@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use netsplit_logs::{Logs, State};
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
@@ -13,7 +14,6 @@ use netsplit_test_seeds::scaled;
 
 use super::{lab, n, play_to};
 use crate::Lab;
-use crate::inspect::views::replicas::log::{Logs, State};
 use crate::state::run::Run;
 use crate::state::run::side::Side;
 
@@ -69,7 +69,7 @@ fn values_that_are_held_at_the_same_time_differ_in_colour() {
 
 fn logs(lab: &Lab) -> Vec<(NodeId, EntryView, State)> {
     let nodes: Vec<&NodeFrame> = lab.run(Side::A).frame.nodes.iter().collect();
-    let logs = Logs::of(lab.run(Side::A), &nodes);
+    let logs = Logs::of(&lab.run(Side::A).session, &nodes);
     let cells = (1..=logs.end()).flat_map(|index| (0..).map(NodeId).zip(logs.row(index)));
     cells.filter_map(|(node, cell)| cell.map(|(entry, state)| (node, entry.clone(), state))).collect()
 }

@@ -1,8 +1,8 @@
 //! The part of a node's state that only the state pictures show. It comes from the description that the lab's Node state uses.
 
 use netsplit_sim::cluster::Cluster;
-use netsplit_sim::frame::{Frame, Inspection, ReplicaView, Shape};
-use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
+use netsplit_sim::frame::{Frame, Inspection, LogView, ReplicaView, Shape};
+use netsplit_sim::ids::{ClientId, Key, NodeId, OpId, Value};
 use netsplit_sim::observe::milestone::Milestone;
 
 use super::Recording;
@@ -12,10 +12,10 @@ const LOG_ENTRIES: usize = 4;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Details {
-    /// The last entries.
-    pub log: Vec<LogEntry>,
-    /// The index of the last entry that the node knows to be committed.
-    pub committed: u64,
+    /// Only the last entries and the commit index.
+    pub log: LogView,
+    /// The operations in those entries, each with its client and the value that it writes.
+    pub logged: Vec<(OpId, ClientId, Option<Value>)>,
     /// The version of the key's value, such as `timestamp 20.0 ms`. It may be empty.
     pub version: String,
     pub is_acceptor: bool,
@@ -26,37 +26,20 @@ pub struct Details {
     pub counts: Vec<(NodeId, u64)>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LogEntry {
-    pub index: u64,
-    pub term: Option<u64>,
-    /// The protocol's own words, such as `no-op`.
-    pub text: String,
-    /// The value that it writes.
-    pub value: Option<Value>,
-    pub client: Option<ClientId>,
-}
-
 pub(super) fn of(cluster: &Cluster, node: NodeId, view: &ReplicaView, key: Key) -> Details {
     let Inspection { log, versions, columns, .. } = cluster.inspect(node);
     let log = log.unwrap_or_default();
-    let entries = log.entries[log.entries.len().saturating_sub(LOG_ENTRIES)..].iter().map(|entry| {
-        let operation = entry.op.and_then(|op| cluster.history().operations.get(op.index()));
-        LogEntry {
-            index: entry.index,
-            term: entry.term,
-            text: entry.text.clone(),
-            value: operation.and_then(|operation| operation.call.writes()),
-            client: operation.map(|operation| operation.client),
-        }
-    });
+    let entries = log.entries[log.entries.len().saturating_sub(LOG_ENTRIES)..].to_vec();
+    let operations = entries.iter().filter_map(|entry| cluster.history().operations.get(entry.op?.index()));
     let version = versions.and_then(|column| {
         let fact = column.facts.iter().rfind(|fact| fact.key == Some(key) && !fact.text.is_empty())?;
         Some(format!("{} {}", column.title, fact.text.trim_end_matches(',')))
     });
     let mut details = Details {
-        log: entries.collect(),
-        committed: log.committed,
+        logged: operations
+            .map(|operation| (operation.id, operation.client, operation.call.writes()))
+            .collect(),
+        log: LogView { entries, committed: log.committed, ..LogView::default() },
         version: version.unwrap_or_default(),
         is_acceptor: !view.proposes,
         ..Details::default()

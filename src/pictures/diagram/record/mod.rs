@@ -16,7 +16,7 @@ use netsplit_sim::trace::DropCause;
 
 pub use clocks::Clock;
 pub use cuts::Partition;
-pub use details::{Details, LogEntry};
+pub use details::Details;
 pub use recorder::Recorder;
 
 /// The start of a recording, and the details that it keeps.

@@ -1,9 +1,9 @@
 //! One node, as its protocol describes it: its fields, log and tables.
 
-use netsplit_lab::inspect::views::node_state::log::LogWindow;
 use netsplit_lab::inspect::views::{node_state, selected_write};
 use netsplit_lab::state::page::announcer::describe_state;
 use netsplit_lab::state::run::Run;
+use netsplit_logs::Table;
 use netsplit_sim::frame::{EntryView, LogView, NodeFrame, Status, TableView};
 
 use crate::inspect::views::texts;
@@ -12,7 +12,7 @@ use crate::state::widgets::prelude::*;
 /// How many log entries are shown, unless the table of nodes shows more.
 const ENTRIES: u64 = 12;
 
-pub(super) fn node(lab: &Lab, node: &NodeFrame, window: Option<&LogWindow>, handle: &Handle) -> Html {
+pub(super) fn node(lab: &Lab, node: &NodeFrame, window: Option<&Table>, handle: &Handle) -> Html {
     let run = lab.shown_run();
     let inspection = node_state::inspect(run, node);
     let clock = (node.clock_ahead_ns != 0 || node.clock_drift_ppm != 0)
@@ -53,7 +53,7 @@ fn point(op: OpId, handle: &Handle) -> Callback<MouseEvent> {
 }
 
 /// The entries up to the end of the table's window, in full, and with the protocol's marks.
-fn log(lab: &Lab, view: &LogView, window: Option<&LogWindow>, handle: &Handle) -> Html {
+fn log(lab: &Lab, view: &LogView, window: Option<&Table>, handle: &Handle) -> Html {
     let lit = selected_write::highlighted(lab.shown_run(), lab.page());
     let end =
         view.entries.partition_point(|entry| window.is_none_or(|window| entry.index < window.indexes.end));

@@ -1,7 +1,7 @@
 //! Every key at every replica, as a table. Cells that are new or differ from the newest replica are marked with a symbol and a word.
 
 use netsplit_lab::inspect::views::node_state::Overview;
-use netsplit_lab::inspect::views::replicas::keys::{Cell, PAGE, Row, State, changed, keys};
+use netsplit_lab::inspect::views::node_state::keys::{Cell, PAGE, Row, State, changed, keys};
 use netsplit_lab::state::run::Run;
 use netsplit_sim::frame::KeyView;
 use netsplit_sim::time::Span;
@@ -20,7 +20,7 @@ const SELECTED_VALUES: usize = 12;
 const MOMENT: f64 = 0.25;
 
 pub(super) fn table(lab: &Lab, overview: &Overview, handle: &Handle) -> Html {
-    let (run, state) = (lab.shown_run(), &lab.shown_views().replicas);
+    let (run, state) = (lab.shown_run(), &lab.shown_views().paging);
     let nodes: Vec<_> = overview.rows.iter().map(|row| &run.frame.nodes[row.id.index()]).collect();
     let keys = keys(run, &nodes, &overview.logs, state);
     let trace = run.session.cluster().trace().kept();
@@ -45,13 +45,13 @@ pub(super) fn table(lab: &Lab, overview: &Overview, handle: &Handle) -> Html {
         (_, 1) => texts::ONE_KEY_DIFFERS.to_owned(),
         (_, some) => texts::keys_differ(units::grouped(some as f64)),
     };
-    let only = handle.press(|lab, side| lab.inspect.views[side].replicas.toggle_differing());
+    let only = handle.press(|lab, side| lab.inspect.views[side].paging.toggle_differing());
     html! {
         <section class="data">
             <div class="data-controls">
                 <h3>{ texts::DATA }</h3>
                 if nodes.len() > 1 { { toggle("data-differing", texts::ONLY_DIFFERING, state.only_differing(), only) } }
-                { pages::buttons(texts::KEY_PAGES, [keys.from, PAGE, keys.listed], |lab, side, from| lab.inspect.views[side].replicas.show_keys_from(from), handle) }
+                { pages::buttons(texts::KEY_PAGES, [keys.from, PAGE, keys.listed], |lab, side, from| lab.inspect.views[side].paging.show_keys_from(from), handle) }
             </div>
             <div class="data-scroll" tabindex="0" role="region" aria-label={texts::KEYS_OF_NODES}>
                 <table>
@@ -73,7 +73,7 @@ fn cell(run: &Run, node: NodeId, (held, state): Cell<'_>, is_fresh: bool, handle
     let most = if run.selected_node() == Some(node) { SELECTED_VALUES } else { VALUES };
     html! {
         <td data-at={run.names.node(node).to_owned()} data-state={state.words().0}>
-            if state == State::NotHere { <span class="unseen">{ texts::NOT_STORED_HERE }</span> } else {
+            if state == State::NotHere && held.is_empty() { <span class="unseen">{ texts::NOT_STORED_HERE }</span> } else {
                 { first(held, most, value) }{ for difference(run, state) }
                 if is_fresh { <span class="data-fresh"><span aria-hidden="true">{ "● " }</span>{ texts::NEW }</span> }
             }

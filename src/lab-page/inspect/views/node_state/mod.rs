@@ -44,7 +44,7 @@ fn NodeState(HandleProps { handle }: &HandleProps) -> Html {
     let is_dense = run.viewpoint.is_none() && run.frame.nodes.len() > ROOMY;
     let entry_width = if is_dense { DENSE_ENTRY } else { ENTRY_WIDTHS[usize::from(run.has_epochs())] };
     let entries = (*log_width / entry_width) as usize;
-    let (overview, more) = Overview::for_panel(run, key, entries, lab.shown_views().replicas.log_from());
+    let (overview, more) = Overview::for_panel(run, key, entries, lab.shown_views().paging.log_from());
     use_effect_with(overview.log.is_some(), {
         let (heading, width) = (log_heading.clone(), log_width.setter());
         move |_| {

@@ -46,10 +46,10 @@ pub(super) fn of_logs(lab: &Lab, overview: &Overview, handle: &Handle) -> Option
     Some(html! {
         <div class="data-controls log-pages">
             <span>{ says }</span>
-            if lab.shown_views().replicas.log_from().is_some() {
-                { link("data-follow", texts::FOLLOW_THE_RUN, handle.press(|lab, side| lab.inspect.views[side].replicas.show_logs_from(None))) }
+            if lab.shown_views().paging.log_from().is_some() {
+                { link("data-follow", texts::FOLLOW_THE_RUN, handle.press(|lab, side| lab.inspect.views[side].paging.show_logs_from(None))) }
             }
-            { buttons(texts::LOG_PAGES, page, |lab, side, from| lab.inspect.views[side].replicas.show_logs_from(Some(from)), handle) }
+            { buttons(texts::LOG_PAGES, page, |lab, side, from| lab.inspect.views[side].paging.show_logs_from(Some(from)), handle) }
         </div>
     })
 }

@@ -1,11 +1,11 @@
 //! Draws an [`Overview`] as a table with a row for each node, and its legend. Presentations show the same table, larger.
 
-use netsplit_lab::inspect::views::node_state::log::{Entry, LogRow, Slot};
+use netsplit_lab::inspect::views::node_state::keys::State;
 use netsplit_lab::inspect::views::node_state::values::{Stored, Values};
 use netsplit_lab::inspect::views::node_state::{Election, Overview, Row, shard_of};
-use netsplit_lab::inspect::views::replicas::keys::State;
 use netsplit_lab::state::run::Run;
 use netsplit_lab::state::run::values::colours::HUES;
+use netsplit_logs::{self as logs, Entry, Slot};
 use netsplit_shards::ShardReplica;
 
 use super::details::chip;
@@ -41,10 +41,10 @@ pub(super) fn term_hue(term: Option<u64>) -> String {
 pub(crate) fn table(run: &Run, overview: &Overview, interaction: Option<Interaction<'_>>) -> Html {
     let has_terms = overview.rows.iter().any(|row| row.term.is_some());
     let heading = |class: &'static str, title: &str| html! { <th scope="col" {class}>{ linked(title) }</th> };
-    let row = |row: &Row| {
+    let row = |(place, row): (usize, &Row)| {
         let is_selected = interaction.is_some() && run.selected_node() == Some(row.id);
         // A colour has one meaning: a term where there are logs, and otherwise a candidate.
-        let has_log = row.log.is_some();
+        let has_log = overview.log.is_some();
         html! {
             <tr key={row.id.0} class={classes!(row.is_down.then_some("down"), is_selected.then_some("selected"))} data-row={row.name.clone()}>
                 { name(row, is_selected, interaction) }
@@ -55,7 +55,7 @@ pub(crate) fn table(run: &Run, overview: &Overview, interaction: Option<Interact
                 { for row.facts.iter().map(|facts| html! {
                     <td class="facts">{ first(facts, FACTS, |one| fact(run, one)) }</td>
                 }) }
-                { for row.log.as_ref().zip(overview.log.as_ref()).map(|(row, window)| log(run, row, window.indexes.start)) }
+                { for overview.log.iter().map(|table| log(run, &table.rows[place], table.indexes.start)) }
             </tr>
         }
     };
@@ -79,7 +79,7 @@ pub(crate) fn table(run: &Run, overview: &Overview, interaction: Option<Interact
                     </th>
                 }
             </tr></thead>
-            <tbody>{ for overview.rows.iter().map(row) }</tbody>
+            <tbody>{ for overview.rows.iter().enumerate().map(row) }</tbody>
         </table>
     }
 }
@@ -172,7 +172,7 @@ pub(super) fn difference(run: &Run, state: State) -> Option<Html> {
     Some(html! { <span class="differs"><span aria-hidden="true">{ sign }{ " " }</span>{ says }</span> })
 }
 
-fn log(run: &Run, log: &LogRow, first: u64) -> Html {
+fn log(run: &Run, log: &logs::Row, first: u64) -> Html {
     let entry = |index: u64, entry: &Entry| {
         let state = match (entry.is_doomed, entry.is_committed) {
             (true, _) => run.discard_label(),

@@ -42,7 +42,7 @@ fn the_log_can_be_paged_back_to_its_start_and_a_viewpoint_has_only_its_own_data(
     play(&mut lab, 50);
     let (mut lab, html) = picture(lab, "inside");
     assert!(!html.contains("Entry 1:") && values(&html, "data-replica").len() > 1, "{html}");
-    lab.inspect.views[Side::A].replicas.show_logs_from(Some(0));
+    lab.inspect.views[Side::A].paging.show_logs_from(Some(0));
     lab.run_mut(Side::A).viewpoint = Some(NodeId(2));
     let (_, html) = picture(lab, "inside");
     assert!(html.contains("Entry 1:") && values(&html, "data-replica") == ["n3"], "{html}");

@@ -1,10 +1,10 @@
 //! The views that show a state: logs, votes, keys and the map. From the reveal on, the state at the question stays on screen too.
 
 use netsplit_lab::inspect::views::node_state::Overview;
-use netsplit_lab::inspect::views::node_state::log::Slot;
 use netsplit_lab::state::run::Run;
 use netsplit_lab::teach::present::list::View;
 use netsplit_lab::teach::present::views::{Keys, elections};
+use netsplit_logs::Slot;
 use netsplit_shards::moves::NodeKeys;
 use netsplit_shards::names::COLOURS;
 use netsplit_shards_page::{key_rows, ring};

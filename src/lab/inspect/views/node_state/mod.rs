@@ -2,21 +2,24 @@
 //! views both draw an [`Overview`]. It is built from the plain data that a protocol provides, so nothing here knows a protocol.
 
 mod focus;
-pub mod log;
+pub mod keys;
+mod paging;
 pub mod values;
 
+use std::ops::Range;
+
+use netsplit_logs::{self as logs, Logs, Slot};
+use netsplit_shards::{ShardReplica, names};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{Column, Fact, Inspection, NodeFrame, Status};
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::sharding::ShardId;
 use netsplit_sim::time::Span;
 
-use super::replicas::log::Logs;
 use crate::state::page::announcer::describe_state;
 use crate::state::run::Run;
 pub use focus::Focus;
-use log::{LogRow, LogWindow};
-use netsplit_shards::{ShardReplica, names};
+pub use paging::Paging;
 use values::Values;
 
 /// More nodes than this don't fit in the panel, so it begins with a census, and lists the leaders first.
@@ -25,8 +28,8 @@ const CROWD: usize = 8;
 #[derive(Default)]
 pub struct Overview {
     pub rows: Vec<Row>,
-    /// `None` if no logs are shown.
-    pub log: Option<LogWindow>,
+    /// Its rows are in the same order. `None` if no logs are shown.
+    pub log: Option<logs::Table>,
     /// The whole logs, which only the panel has.
     pub logs: Logs,
     /// The key whose values are shown. `None` if logs are shown instead.
@@ -50,7 +53,6 @@ pub struct Row {
     /// Its side of a partition.
     pub side: Option<u8>,
     pub election: Option<Election>,
-    pub log: Option<LogRow>,
     pub shards: Option<Vec<ShardReplica>>,
     pub values: Option<Values>,
     /// In the order of [`Overview::columns`].
@@ -120,7 +122,6 @@ impl Overview {
             term: node.replica.term,
             side: run.side_of(node.id.into()),
             election: None,
-            log: None,
             shards: None,
             values: None,
             facts: Vec::new(),
@@ -142,7 +143,7 @@ impl Overview {
         if logs.is_empty() {
             overview.add_values(run, &nodes, &inspections, key);
         } else {
-            overview.add_logs(&logs, log::window(&logs, entries, from), true);
+            overview.add_logs(&logs, logs.window(entries, from));
             overview.logs = logs;
         }
         overview.add_columns(inspections, key);
@@ -172,6 +173,18 @@ impl Overview {
 
     pub fn has_elections(&self) -> bool {
         self.rows.iter().any(|row| row.election.is_some())
+    }
+
+    /// `logs` are those of the rows, in the same order.
+    pub(crate) fn add_logs(&mut self, logs: &Logs, indexes: Range<u64>) {
+        // With two primaries, only the newer one's knowledge counts.
+        let primary = self.rows.iter().filter(|row| row.leads).max_by_key(|row| row.term);
+        self.log = (!logs.is_empty()).then(|| logs.table(indexes, primary.map(|row| row.id)));
+    }
+
+    /// Whether any slot that is shown passes a test. The legend explains only the symbols that appear.
+    pub fn has_slot(&self, test: impl Fn(&Slot) -> bool) -> bool {
+        self.log.iter().flat_map(|log| &log.rows).flat_map(|row| &row.slots).any(test)
     }
 
     /// Nodes can have different settings, so the overview has every column that any of them has.

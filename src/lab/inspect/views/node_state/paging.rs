@@ -1,18 +1,14 @@
-//! The data of all replicas side by side. Keys are rows and nodes are columns, so a replica that lags is a cell that
-//! differs from its neighbours. Logs are compared index by index.
-
-pub mod keys;
-pub mod log;
+//! The part of the keys and of the logs that the State panel shows.
 
 #[derive(Clone, Debug, Default)]
-pub struct Replicas {
-    differing: bool,
-    from: usize,
+pub struct Paging {
+    pub(super) differing: bool,
+    pub(super) from: usize,
     /// The first log entry in view; `None` follows the run.
     log_from: Option<usize>,
 }
 
-impl Replicas {
+impl Paging {
     pub fn log_from(&self) -> Option<usize> {
         self.log_from
     }
@@ -34,6 +30,3 @@ impl Replicas {
         self.log_from = from;
     }
 }
-
-#[cfg(test)]
-mod tests;

@@ -8,7 +8,6 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, Value};
 use netsplit_sim::time::Time;
 
-use super::log::Slot;
 use super::*;
 use crate::state::run::selection::{Selected, Target};
 
@@ -86,6 +85,18 @@ fn every_protocol_shows_a_log_or_values_for_all_its_nodes() {
 }
 
 #[test]
+fn neither_table_calls_a_key_missing_on_a_node_that_is_not_its_replica() {
+    let run = scripted("protocol = { name = \"quorum\", n = 3, r = 2, w = 2 }", 5, &write(10, "Ada", 1), 500);
+    let overview = Overview::for_panel(&run, Key(1), 8, None).0;
+    let in_rows: Vec<_> =
+        overview.rows.iter().flat_map(|row| &row.values).map(|values| values.state).collect();
+    assert_eq!(in_rows.iter().filter(|state| **state == keys::State::NotHere).count(), 2);
+    let table = keys::keys(&run, &visible(&run).collect::<Vec<_>>(), &overview.logs, &Paging::default());
+    assert_eq!(table.rows[0].cells.iter().map(|(_, state)| *state).collect::<Vec<_>>(), in_rows);
+    assert_eq!(table.differing, 0);
+}
+
+#[test]
 fn an_isolated_leader_keeps_uncommitted_entries_that_the_new_leader_will_overwrite() {
     let mut run = scripted("protocol = { name = \"raft\" }", 3, "", 1_000);
     let old = run.leader().expect("one was elected");
@@ -97,7 +108,7 @@ fn an_isolated_leader_keeps_uncommitted_entries_that_the_new_leader_will_overwri
     run.session.edit().act(Action::Operate(client, call)).expect("valid");
     play(&mut run, 2_000);
     let (overview, new) = (opened(&mut run), run.leader().expect("another was elected"));
-    let second = |node: NodeId| match &overview.rows[node.index()].log.as_ref().expect("a log").slots[1] {
+    let second = |node: NodeId| match &overview.log.as_ref().expect("a log").rows[node.index()].slots[1] {
         Slot::Entry(entry) => (entry.term, entry.is_committed, entry.is_doomed),
         other => panic!("{other:?}"),
     };
@@ -116,7 +127,7 @@ fn a_backup_entry_is_ticked_only_once_the_primary_has_the_acknowledgement() {
     for ms in 100..130 {
         play(&mut run, ms);
         let overview = opened(&mut run);
-        let written = overview.rows[1].log.iter().flat_map(|log| &log.slots).find_map(|slot| match slot {
+        let written = overview.log.iter().flat_map(|log| &log.rows[1].slots).find_map(|slot| match slot {
             Slot::Entry(entry) if entry.text.starts_with("k1") => Some(entry.is_acknowledged),
             _ => None,
         });

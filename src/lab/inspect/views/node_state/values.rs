@@ -4,8 +4,8 @@ use netsplit_sim::frame::{Column, Fact, Inspection, KeyView, NodeFrame, Shape};
 use netsplit_sim::ids::{Key, OpId};
 
 use super::Overview;
+use super::keys::{State, compare};
 use crate::describe;
-use crate::inspect::views::replicas::keys::{State, states, states_by_value};
 use crate::inspect::views::texts;
 use crate::state::run::Run;
 
@@ -52,16 +52,14 @@ impl Overview {
         key: Key,
     ) {
         let cells: Vec<&[KeyView]> = nodes.iter().map(|node| stored(node, key)).collect();
-        let owns: Vec<bool> = nodes.iter().map(|node| run.is_replica_of(node, key)).collect();
-        let is_owner = |place: usize| owns[place];
-        let states = if run.is_scripted() {
-            states_by_value(&cells, &is_owner)
-        } else {
-            states(&cells, &is_owner, &|_| false)
-        };
+        let states = compare(run, nodes, key, &cells, &self.logs);
         for (place, row) in self.rows.iter_mut().enumerate() {
             let (node, versions) = (nodes[place], inspections[place].versions.as_ref());
-            let own = node.replica.keys.iter().filter(|_| !owns[place] && node.replica.part.is_some());
+            let own = node
+                .replica
+                .keys
+                .iter()
+                .filter(|_| states[place] == State::NotHere && node.replica.part.is_some());
             let key = own.max_by_key(|held| held.version).map_or(key, |held| held.key);
             let value = |held: &KeyView| {
                 let mut facts = versions.iter().flat_map(|column| &column.facts);

@@ -5,6 +5,7 @@ pub mod diagram;
 #[cfg(test)]
 pub(super) mod tests;
 
+use netsplit_logs::Logs;
 use netsplit_scenario::model::Bookmark;
 use netsplit_sim::frame::NodeFrame;
 use netsplit_sim::ids::Key;
@@ -15,8 +16,6 @@ use super::list::Hidden;
 use crate::describe;
 use crate::design::setup::headline;
 use crate::inspect::views::node_state::Overview;
-use crate::inspect::views::node_state::log::Slot;
-use crate::inspect::views::replicas::log::Logs;
 use crate::state::run::Run;
 use crate::state::run::selection::Pointed;
 use crate::state::run::side::Side;
@@ -53,7 +52,7 @@ impl Present {
             workspace.runs[side].resume(u64::MAX);
             workspace.refresh(side);
             let run = &workspace.runs[side];
-            let logs = Logs::of(run, &listed(run));
+            let logs = Logs::of(&run.session, &listed(run));
             self.showing.committed[side as usize] = logs.each().map(|log| log.committed).min().unwrap_or(0);
         }
         workspace.verify_link();
@@ -87,14 +86,13 @@ impl Present {
         let nodes = listed(run);
         let first = self.showing.committed[side as usize].saturating_sub(2) + 1;
         let mut overview = Overview::of(run, &nodes);
-        overview.add_logs(&Logs::of(run, &nodes), first..first + ENTRIES / runs as u64, !self.hides());
-        // With a single key, its name would only crowd the entries.
-        if run.session.scenario().keys == 1 {
-            let prefix = format!("{} = ", describe::key(Key(0)));
-            for slot in overview.rows.iter_mut().flat_map(|row| &mut row.log).flat_map(|log| &mut log.slots) {
-                if let Slot::Entry(entry) = slot {
-                    entry.text = entry.text.trim_start_matches(&prefix).to_owned();
-                }
+        overview.add_logs(&Logs::of(&run.session, &nodes), first..first + ENTRIES / runs as u64);
+        let prefix = format!("{} = ", describe::key(Key(0)));
+        for entry in overview.log.iter_mut().flat_map(|log| log.entries_mut()) {
+            entry.is_doomed &= !self.hides();
+            // With a single key, its name would only crowd the entries.
+            if run.session.scenario().keys == 1 {
+                entry.text = entry.text.trim_start_matches(&prefix).to_owned();
             }
         }
         overview

@@ -1,16 +1,16 @@
-//! The keys of all replicas side by side.
+//! The keys of all replicas side by side. Keys are rows and nodes are columns, so a replica that lags is a cell that differs from
+//! its neighbours.
 
 use std::collections::BTreeSet;
 
+use netsplit_logs::Logs;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{KeyView, NodeFrame, Status};
 use netsplit_sim::ids::{Key, NodeId, OpId, Version};
-use netsplit_sim::sharding::ShardMap;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind};
 
-use super::Replicas;
-use super::log::Logs;
+use super::Paging;
 use crate::inspect::views::texts;
 use crate::state::run::Run;
 
@@ -64,8 +64,7 @@ pub struct Keys<'a> {
 }
 
 /// The current page of these nodes' keys. `logs` determines which values will be discarded.
-pub fn keys<'a>(run: &Run, nodes: &[&'a NodeFrame], logs: &Logs, data: &Replicas) -> Keys<'a> {
-    let map = newest_map(nodes);
+pub fn keys<'a>(run: &Run, nodes: &[&'a NodeFrame], logs: &Logs, paging: &Paging) -> Keys<'a> {
     let mut keys = Keys::default();
     let mut left: Vec<&[KeyView]> = nodes.iter().map(|node| node.replica.keys.as_slice()).collect();
     // Merges the sorted keys of all nodes.
@@ -76,34 +75,20 @@ pub fn keys<'a>(run: &Run, nodes: &[&'a NodeFrame], logs: &Logs, data: &Replicas
             cell
         };
         let cells: Vec<&[KeyView]> = left.iter_mut().map(take).collect();
-        let owners = map.and_then(|map| map.owner(key)).map(|shard| shard.members.as_slice());
-        let owns = |place: usize| {
-            let part = nodes[place].replica.part;
-            part.is_none_or(|part| part.has(key))
-                && owners.is_none_or(|owners| owners.contains(&nodes[place].id))
-        };
-        let is_doomed = |place: usize| {
-            let mut held = cells[place].iter();
-            held.any(|view| logs.is_doomed(nodes[place].id, view.version))
-        };
-        let states = if run.is_scripted() {
-            states_by_value(&cells, &owns)
-        } else {
-            states(&cells, &owns, &is_doomed)
-        };
+        let states = compare(run, nodes, key, &cells, logs);
         // A node that is down may well have old data. That doesn't count as a difference.
         let is_off =
             |(state, node): (&State, &&NodeFrame)| node.status != Status::Down && state.words().1.is_some();
         let differs = states.iter().zip(nodes).any(is_off);
         keys.held += 1;
         keys.differing += usize::from(differs);
-        if differs || !data.differing || nodes.len() < 2 {
+        if differs || !paging.differing || nodes.len() < 2 {
             keys.rows.push(Row { key, cells: cells.into_iter().zip(states).collect(), differs });
         }
     }
     keys.listed = keys.rows.len();
     // A list that got shorter shows its last page.
-    keys.from = data.from.min(keys.listed.saturating_sub(1)) / PAGE * PAGE;
+    keys.from = paging.from.min(keys.listed.saturating_sub(1)) / PAGE * PAGE;
     keys.rows.drain(..keys.from);
     keys.rows.truncate(PAGE);
     keys
@@ -118,14 +103,23 @@ pub fn changed(trace: &[Event], since: Time) -> BTreeSet<(NodeId, Key)> {
     changed.collect()
 }
 
-fn newest_map<'a>(nodes: &[&'a NodeFrame]) -> Option<&'a ShardMap> {
-    let views = || nodes.iter().filter_map(|node| node.replica.sharding.as_ref());
-    let kept = views().find(|view| view.keeps_map);
-    kept.or_else(|| views().max_by_key(|view| view.map.version)).map(|view| &*view.map)
+/// Compares the nodes' values of a key. The table of nodes and the table of keys both use it, so that they agree.
+pub(super) fn compare(
+    run: &Run,
+    nodes: &[&NodeFrame],
+    key: Key,
+    cells: &[&[KeyView]],
+    logs: &Logs,
+) -> Vec<State> {
+    let is_replica: Vec<bool> = nodes.iter().map(|node| run.is_replica_of(node, key)).collect();
+    let owns = |place: usize| is_replica[place];
+    let is_doomed =
+        |place: usize| cells[place].iter().any(|view| logs.is_doomed(nodes[place].id, view.version));
+    if run.is_scripted() { states_by_value(cells, &owns) } else { states(cells, &owns, &is_doomed) }
 }
 
 /// `owns` says whether a node's replica counts, and `is_doomed` whether its value will be discarded.
-pub(crate) fn states(
+fn states(
     cells: &[&[KeyView]],
     owns: &dyn Fn(usize) -> bool,
     is_doomed: &dyn Fn(usize) -> bool,
@@ -161,7 +155,7 @@ pub(crate) fn states(
 }
 
 /// Like [`states`], for a script, whose versions don't say which value is newer. A value differs unless most replicas hold it.
-pub(crate) fn states_by_value(cells: &[&[KeyView]], owns: &dyn Fn(usize) -> bool) -> Vec<State> {
+fn states_by_value(cells: &[&[KeyView]], owns: &dyn Fn(usize) -> bool) -> Vec<State> {
     let value = |place: usize| cells[place].first().map(|view| view.value);
     let values: Vec<_> = (0..cells.len()).filter(|place| owns(*place)).filter_map(value).collect();
     let state = |place| match value(place) {
@@ -176,61 +170,4 @@ pub(crate) fn states_by_value(cells: &[&[KeyView]], owns: &dyn Fn(usize) -> bool
 }
 
 #[cfg(test)]
-mod tests {
-    use netsplit_sim::ids::Value;
-
-    use super::*;
-
-    fn view(key: u32, counter: u64, op: u32) -> KeyView {
-        KeyView {
-            key: Key(key),
-            value: Value(u64::from(op)),
-            version: Version { counter, node: NodeId(0) },
-            op: OpId(op),
-        }
-    }
-
-    fn all(_: usize) -> bool {
-        true
-    }
-
-    fn none(_: usize) -> bool {
-        false
-    }
-
-    #[test]
-    fn cells_are_compared_with_the_newest_replica() {
-        let (new, old) = ([view(0, 5, 2)], [view(0, 3, 1)]);
-        let row: [&[KeyView]; 3] = [&new, &old, &[]];
-        assert_eq!(states(&row, &all, &none), [State::Newest, State::Older, State::Missing]);
-        // A replica on a node that doesn't own the key doesn't count.
-        let owns = |place: usize| place > 0;
-        assert_eq!(states(&row, &owns, &none), [State::NotHere, State::Newest, State::Missing]);
-        assert_eq!(states(&[&[], &[]], &all, &none), [State::Newest, State::Newest]);
-        // A value that will be discarded is never the newest, whatever its version.
-        let is_doomed = |place: usize| place == 0;
-        assert_eq!(states(&row, &all, &is_doomed), [State::Doomed, State::Newest, State::Missing]);
-    }
-
-    #[test]
-    fn no_value_of_a_script_is_called_older() {
-        let (one, other) = ([view(0, 5, 2)], [view(0, 3, 1)]);
-        assert_eq!(
-            states_by_value(&[&one, &other, &other], &all),
-            [State::Differs, State::Newest, State::Newest]
-        );
-        assert_eq!(
-            states_by_value(&[&one, &other, &[]], &all),
-            [State::Differs, State::Differs, State::Missing]
-        );
-    }
-
-    #[test]
-    fn the_majority_decides_among_equally_new_replicas() {
-        let (both, one) = ([view(0, 3, 1), view(0, 5, 2)], [view(0, 5, 2)]);
-        assert_eq!(
-            states(&[&both, &one, &both], &all, &none),
-            [State::Newest, State::Differs, State::Newest]
-        );
-    }
-}
+mod tests;

@@ -1,13 +1,9 @@
 //! The keys of a run's nodes side by side.
 
 use netsplit_sim::action::Action;
-use netsplit_sim::frame::NodeFrame;
-use netsplit_sim::ids::{Key, NodeId, OpId};
-use netsplit_sim::time::Time;
-use netsplit_sim::trace::EventKind;
+use netsplit_sim::ids::Value;
 
-use super::keys::{Keys, PAGE, State, changed, keys};
-use super::log::Logs;
+use super::*;
 use crate::Lab;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::lab;
@@ -26,7 +22,12 @@ fn play_to(lab: &mut Lab, ms: u64) {
 
 fn table(lab: &Lab) -> Keys<'_> {
     let nodes: Vec<&NodeFrame> = lab.run(Side::A).frame.nodes.iter().collect();
-    keys(lab.run(Side::A), &nodes, &Logs::of(lab.run(Side::A), &nodes), &lab.inspect.views[Side::A].replicas)
+    keys(
+        lab.run(Side::A),
+        &nodes,
+        &Logs::of(&lab.run(Side::A).session, &nodes),
+        &lab.inspect.views[Side::A].paging,
+    )
 }
 
 #[test]
@@ -58,7 +59,7 @@ fn a_replica_that_lags_is_marked_and_the_filter_finds_it() {
         assert_eq!(row.cells[0].1, State::Newest);
     }
     let behind = behind.len();
-    lab.inspect.views[Side::A].replicas.differing = true;
+    lab.inspect.views[Side::A].paging.differing = true;
     let only = table(&lab);
     assert!(only.rows.len() == behind && only.rows.iter().all(|row| row.differs));
     // A node that is down shows its disk, which doesn't count as a difference.
@@ -66,7 +67,7 @@ fn a_replica_that_lags_is_marked_and_the_filter_finds_it() {
     assert_eq!(table(&lab).differing, 0);
     // A single node has nothing to differ from.
     let nodes = [&lab.run(Side::A).frame.nodes[2]];
-    let alone = keys(lab.run(Side::A), &nodes, &Logs::default(), &lab.inspect.views[Side::A].replicas);
+    let alone = keys(lab.run(Side::A), &nodes, &Logs::default(), &lab.inspect.views[Side::A].paging);
     assert!(alone.differing == 0 && alone.rows.iter().all(|row| row.cells.len() == 1));
 }
 
@@ -100,19 +101,66 @@ fn ten_thousand_keys_are_shown_one_page_at_a_time() {
     let mut lab = page(1, 300);
     let pattern = lab.run(Side::A).frame.nodes[0].replica.keys[0];
     for node in &mut lab.run_mut(Side::A).frame.nodes {
-        let key = |key| netsplit_sim::frame::KeyView { key: Key(key), ..pattern };
+        let key = |key| KeyView { key: Key(key), ..pattern };
         node.replica.keys = (0..10_000).map(key).collect();
     }
     lab.run_mut(Side::A).frame.nodes[1].replica.keys.remove(7_777);
     let first = table(&lab);
     assert_eq!((first.rows.len(), first.listed, first.differing), (PAGE, 10_000, 1));
-    lab.inspect.views[Side::A].replicas.from = 9_995;
+    lab.inspect.views[Side::A].paging.from = 9_995;
     let last = table(&lab);
     assert_eq!((last.from, last.rows.last().map(|row| row.key)), (9_990, Some(Key(9_999))));
     // A list that got shorter shows its last page.
-    lab.inspect.views[Side::A].replicas.differing = true;
+    lab.inspect.views[Side::A].paging.differing = true;
     let only = table(&lab);
     assert_eq!((only.from, only.rows.len(), only.rows[0].key), (0, 1, Key(7_777)));
-    lab.inspect.views[Side::A].replicas.from = usize::MAX;
+    lab.inspect.views[Side::A].paging.from = usize::MAX;
     assert_eq!(table(&lab).from, 0);
+}
+
+fn view(key: u32, counter: u64, op: u32) -> KeyView {
+    KeyView {
+        key: Key(key),
+        value: Value(u64::from(op)),
+        version: Version { counter, node: NodeId(0) },
+        op: OpId(op),
+    }
+}
+
+fn all(_: usize) -> bool {
+    true
+}
+
+fn none(_: usize) -> bool {
+    false
+}
+
+#[test]
+fn cells_are_compared_with_the_newest_replica() {
+    let (new, old) = ([view(0, 5, 2)], [view(0, 3, 1)]);
+    let row: [&[KeyView]; 3] = [&new, &old, &[]];
+    assert_eq!(states(&row, &all, &none), [State::Newest, State::Older, State::Missing]);
+    // A replica on a node that doesn't own the key doesn't count.
+    let owns = |place: usize| place > 0;
+    assert_eq!(states(&row, &owns, &none), [State::NotHere, State::Newest, State::Missing]);
+    assert_eq!(states(&[&[], &[]], &all, &none), [State::Newest, State::Newest]);
+    // A value that will be discarded is never the newest, whatever its version.
+    let is_doomed = |place: usize| place == 0;
+    assert_eq!(states(&row, &all, &is_doomed), [State::Doomed, State::Newest, State::Missing]);
+}
+
+#[test]
+fn no_value_of_a_script_is_called_older() {
+    let (one, other) = ([view(0, 5, 2)], [view(0, 3, 1)]);
+    assert_eq!(
+        states_by_value(&[&one, &other, &other], &all),
+        [State::Differs, State::Newest, State::Newest]
+    );
+    assert_eq!(states_by_value(&[&one, &other, &[]], &all), [State::Differs, State::Differs, State::Missing]);
+}
+
+#[test]
+fn the_majority_decides_among_equally_new_replicas() {
+    let (both, one) = ([view(0, 3, 1), view(0, 5, 2)], [view(0, 5, 2)]);
+    assert_eq!(states(&[&both, &one, &both], &all, &none), [State::Newest, State::Differs, State::Newest]);
 }
