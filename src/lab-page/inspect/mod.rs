@@ -1,4 +1,5 @@
 //! The State and Timeline tabs.
 
 pub(crate) mod charts;
+pub(crate) mod menu_items;
 pub(crate) mod views;

@@ -5,10 +5,10 @@ use std::mem::take;
 use gloo::utils::document;
 use netsplit_lab::design::setup::topology;
 use netsplit_lab::explain::follow::Choice;
-use netsplit_lab::map::menu::model::{Command, Item, Menu};
+use netsplit_lab::map::menu::model::Menu;
 use netsplit_lab::map::menu::placement;
 use netsplit_lab::state::geometry::{Rect, Size};
-use netsplit_lab::state::workspace::locks::{Lock, REASON};
+use netsplit_lab::state::workspace::locks::Lock;
 use netsplit_lab::teach::assignments::refusals;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::Endpoint;
@@ -17,18 +17,19 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use super::texts;
-use crate::design::setup::controls::control_row;
 use crate::explain::follow::texts as follow_texts;
+use crate::inspect::menu_items::{group, item};
 use crate::state::browser::platform::{element_id, map_scale};
 use crate::state::widgets::buttons::Press;
 use crate::state::widgets::dom::{set_lengths, use_drawn};
 use crate::state::widgets::fields::{name_field, typed};
 use crate::state::widgets::handle::act;
 use crate::state::widgets::icons::closer;
+use crate::state::widgets::menu_buttons::single;
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::options;
 use crate::state::widgets::tables::facts;
-use crate::state::widgets::texts::{FIXED_BY_ASSIGNMENT, MORE_CHOICES};
+use crate::state::widgets::texts::MORE_CHOICES;
 
 /// Takes the focus when it opens. Escape closes it.
 #[component]
@@ -184,79 +185,6 @@ fn follow_item(lab: &Lab, target: Target, handle: &Handle) -> Option<Html> {
         false,
         latest,
     ))
-}
-
-pub(crate) fn item(lab: &Lab, item: Item, handle: &Handle) -> Html {
-    let side = handle.side(lab);
-    let Item { name, text, hint, command, .. } = item;
-    let locked = command.lock().is_some_and(|lock| lab.run(side).is_locked(lock));
-    let refusal =
-        locked.then(|| REASON.to_owned()).or_else(|| refusals::of_command(&lab.workspace, side, &command));
-    let locked = refusal.is_some();
-    let press = |command: Command| handle.press(move |lab, side| lab.run_command(side, &command));
-    let names = &lab.run(side).names;
-    // A hook has a node's own name, even where its button has the city.
-    let hook = |words: &str, action: &Action| match *action {
-        Action::Command(_, _, Some(node)) => names.node(node).to_owned(),
-        Action::Cut(a, b) | Action::Heal(a, b) => format!("{}–{}", names.endpoint(a), names.endpoint(b)),
-        _ => words.to_owned(),
-    };
-    match command {
-        Command::OneOf(of) if !locked => choices(
-            name,
-            text,
-            hint,
-            of.into_iter().map(|(words, action)| (hook(&words, &action), words, press(Command::One(action)))),
-        ),
-        command => single(name, text, refusal.unwrap_or(hint), locked, press(command)),
-    }
-}
-
-pub(crate) fn single(name: &'static str, text: String, hint: String, disabled: bool, onclick: Press) -> Html {
-    html! {
-        <button type="button" class="item" data-action={name} {disabled} {onclick}><b>{ text }</b><span>{ hint }</span></button>
-    }
-}
-
-/// Each choice has its value of `data-choice`, its label and its action.
-pub(crate) fn choices(
-    name: &'static str,
-    text: String,
-    hint: String,
-    of: impl Iterator<Item = (String, String, Press)>,
-) -> Html {
-    html! {
-        <div class="choices" role="group" aria-label={text.clone()}>
-            <p><b>{ text }</b><span>{ hint }</span></p>
-            { for of.map(|(hook, words, onclick)| html! {
-                <button type="button" class="item" data-action={name} data-choice={hook} {onclick}>{ words }</button>
-            }) }
-        </div>
-    }
-}
-
-/// A group of items, collapsed because it is rarely needed.
-pub(crate) fn group(lab: &Lab, group: Menu, of: Target, handle: &Handle) -> Html {
-    let side = handle.side(lab);
-    let Menu { name, title, now, items, fields, needs, .. } = group;
-    let locked = !fields.is_empty() && lab.run(side).is_locked(Lock::Protocol);
-    let is_forbidden = needs.is_some_and(|permission| lab.page().forbids(permission));
-    let now = if locked {
-        REASON.to_owned()
-    } else if is_forbidden {
-        FIXED_BY_ASSIGNMENT.to_owned()
-    } else {
-        now
-    };
-    html! {
-        <details class="own" key={name} data-group={name}>
-            <summary>{ title }
-                if !now.is_empty() { <span class="now">{ now }</span> }
-            </summary>
-            if !items.is_empty() { <div class="items">{ for items.into_iter().map(|one| item(lab, one, handle)) }</div> }
-            { for fields.into_iter().filter(|_| !locked && !is_forbidden).map(|control| control_row(control, Some(of), false, handle)) }
-        </details>
-    }
 }
 
 fn coordinate(lab: &Lab, endpoint: Endpoint, south: bool, handle: &Handle) -> Html {

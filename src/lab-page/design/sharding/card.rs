@@ -6,9 +6,9 @@ use netsplit_shards::{LabelledShard, Shards};
 use netsplit_sim::action::Reshape;
 
 use super::texts;
-use crate::map::menu::{choices, single};
 use crate::state::widgets::handle::act;
 use crate::state::widgets::icons::{Icon, button};
+use crate::state::widgets::menu_buttons::{choices, single};
 use crate::state::widgets::prelude::*;
 
 /// `None` if nothing is selected.

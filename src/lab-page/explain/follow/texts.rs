@@ -6,7 +6,6 @@ texts! {
     FOLLOW = "Follow a request";
     FOLLOW_HINT = "see where the latest one spent its time";
     FOLLOW_SAYS = "See a request go from its key to its shard and replicas. Select a key or a shard to choose which.";
-    FOLLOW_THIS = "Follow it on the map";
     NEXT = "Next request";
     DONE = "Done";
     DONE_HINT = "Return to the meters (Escape)";

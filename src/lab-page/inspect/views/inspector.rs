@@ -6,7 +6,7 @@ use netsplit_sim::ids::MessageId;
 use netsplit_sim::trace::{Event, EventKind};
 
 use super::{operations, texts};
-use crate::map::menu::{group, item};
+use crate::inspect::menu_items::{group, item};
 use crate::state::widgets::icons::{Icon, button};
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::tables::facts;

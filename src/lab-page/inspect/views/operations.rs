@@ -12,7 +12,6 @@ use netsplit_scenario::describe::fault_spans::FaultSpan;
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome};
 
 use super::texts;
-use crate::explain::follow::texts::FOLLOW_THIS;
 use crate::inspect::views::time_window::{window_buttons, window_key};
 use crate::state::browser::diagram_input::{Gesture, use_gestures};
 use crate::state::widgets::buttons::link;
@@ -270,7 +269,7 @@ pub(super) fn card(lab: &Lab, operation: &Operation, handle: &Handle) -> Html {
             }) }
             { for lines.into_iter().map(|line| html! { <p>{ line }</p> }) }
             <p class="op-ways">
-                if lab.workspace.can_follow_requests() { { link("operation-follow", FOLLOW_THIS, follow) } }
+                if lab.workspace.can_follow_requests() { { link("operation-follow", texts::FOLLOW_THIS, follow) } }
                 { link("operation-call", texts::GO_TO_CALL, go(operation.invoked_event)) }
                 if operation.returned.is_some() { { link("operation-answer", texts::GO_TO_RESPONSE, go(operation.returned_event)) } }
                 if let Some(&Operation { id, call, .. }) = source {

@@ -97,6 +97,7 @@ texts! {
     GO_TO_ARRIVAL = "Go to when it arrived";
     GO_TO_LOSS = "Go to when it was lost";
     GO_THERE = "Go to this event";
+    FOLLOW_THIS = "Follow it on the map";
     GO_TO_CALL = "Go to the request";
     GO_TO_RESPONSE = "Go to the response";
     WHEN = "time";

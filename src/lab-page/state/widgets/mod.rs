@@ -7,6 +7,7 @@ pub(crate) mod files;
 pub(crate) mod handle;
 pub(crate) mod icons;
 pub(crate) mod lazy;
+pub(crate) mod menu_buttons;
 pub(crate) mod panel;
 pub(crate) mod prelude;
 pub(crate) mod select;
