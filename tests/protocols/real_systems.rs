@@ -1,4 +1,4 @@
-//! Holds the examples of real systems to the recording in `tests/real-systems/`, and generates the figures of
+//! Holds the examples of real systems to the recording in `static/real-systems/`, and generates the figures of
 //! `docs/use/validation.md`. The files are read at run time. After a change, run `UPDATE=1 make test ONLY=real_systems`.
 
 use std::fmt::Write;
@@ -60,7 +60,7 @@ fn the_examples_also_fit_the_recording_that_their_settings_were_chosen_with() {
 
 #[test]
 fn the_page_has_every_file_built_in() {
-    let cases: Value = serde_json::from_str(&read("tests/real-systems/cases.json").unwrap()).unwrap();
+    let cases: Value = serde_json::from_str(&read("static/real-systems/cases.json").unwrap()).unwrap();
     for case in cases["cases"].as_array().unwrap() {
         built_in(&format!("static/runs/systems/{}.toml", case["example"].as_str().unwrap())).unwrap();
     }

@@ -10,6 +10,7 @@ import { median, rounded, summarise } from './measures.mjs';
 import { now, within } from './time.mjs';
 
 const HERE = import.meta.dirname;
+const DATA = path.resolve(HERE, '../../static/real-systems');
 const RAW = path.resolve(HERE, '../../target/real-systems');
 const SERVERS = { etcd: 'etcd', postgresql: 'postgres', redis: 'redis-server', mongodb: 'mongod' };
 const STARTUP_LIMIT_MS = 100_000;
@@ -41,7 +42,7 @@ function readSettings() {
     stop(`ROUND_TRIPS is '${values['round-trips']}'; expected three times from 2 to 250 ms, for n1–n2, n1–n3 and n2–n3, such as '40 110 130'`);
   }
   // A trial must not replace the repository's full recording.
-  const output = path.resolve(values.output || path.join(values.only || values['max-runs'] ? RAW : HERE, 'measurements.json'));
+  const output = path.resolve(values.output || path.join(values.only || values['max-runs'] ? RAW : DATA, 'measurements.json'));
   if (fs.statSync(output, { throwIfNoEntry: false })?.isDirectory()) stop(`OUTPUT is the folder ${output}; expected a file`);
   return {
     programs: path.resolve(values.programs || stop('--programs is missing; run make real-systems')),
@@ -162,7 +163,7 @@ function save(file) {
 
 const settings = readSettings();
 /** @type {{ workloads: Record<string, Workload>, cases: Case[] }} */
-const { workloads, cases: allCases } = JSON.parse(fs.readFileSync(path.join(HERE, 'cases.json'), 'utf8'));
+const { workloads, cases: allCases } = JSON.parse(fs.readFileSync(path.join(DATA, 'cases.json'), 'utf8'));
 const cases = chosenCases(allCases);
 const versions = Object.fromEntries(Object.entries(SERVERS).map(([system, server]) => [system, version(server)]));
 const queue = schedule();

@@ -2,5 +2,6 @@
 
 mod arrows;
 mod features;
+mod includes;
 mod protocol_layout;
 mod protocol_names;

@@ -88,7 +88,7 @@ mod tests {
         let reply = netsplit(&["validate", "real-systems", "--from", "elsewhere/"]);
         assert_eq!(reply.code, 64);
         assert!(
-            reply.error.starts_with("elsewhere/tests/real-systems/cases.json: no such file"),
+            reply.error.starts_with("elsewhere/static/real-systems/cases.json: no such file"),
             "{}",
             reply.error
         );

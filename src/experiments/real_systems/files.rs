@@ -14,9 +14,9 @@ use super::{Difference, Measure, SYSTEMS, texts};
 /// Gives the text of a file by its path in the repository, or a message that names the file.
 pub type ReadFile<'a> = &'a dyn Fn(&str) -> Result<String, String>;
 
-const CASES: &str = "tests/real-systems/cases.json";
-const MEASUREMENTS: &str = "tests/real-systems/measurements.json";
-pub(super) const DIFFERENCES: &str = "tests/real-systems/differences.json";
+const CASES: &str = "static/real-systems/cases.json";
+const MEASUREMENTS: &str = "static/real-systems/measurements.json";
+pub(super) const DIFFERENCES: &str = "static/real-systems/differences.json";
 
 pub(super) const NODES: [&str; 3] = ["n1", "n2", "n3"];
 /// The most items in any list.
@@ -28,9 +28,9 @@ pub fn built_in(path: &str) -> Result<String, String> {
         ($($path:literal,)*) => { [$(($path, include_str!(concat!("../../../", $path)))),*] };
     }
     let files = files![
-        "tests/real-systems/cases.json",
-        "tests/real-systems/measurements.json",
-        "tests/real-systems/differences.json",
+        "static/real-systems/cases.json",
+        "static/real-systems/measurements.json",
+        "static/real-systems/differences.json",
         "static/runs/systems/etcd.toml",
         "static/runs/systems/redis.toml",
         "static/runs/systems/postgresql.toml",

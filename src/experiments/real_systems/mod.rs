@@ -1,6 +1,6 @@
 //! Compares the examples of real systems with a recording of the real programs.
 //!
-//! `tests/real-systems/` has the cases, the recorded measurements and the known differences. Each case takes its protocol
+//! `static/real-systems/` has the cases, the recorded measurements and the known differences. Each case takes its protocol
 //! from an example, so the comparison holds the examples themselves to the recording. Simulated values are never stored.
 
 mod files;

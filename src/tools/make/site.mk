@@ -41,7 +41,7 @@ CODE += static/examples.toml $(RUNS) $(LEVELS)
 EXERCISES := $(wildcard static/exercises static/exercises/* static/exercises/*/*)
 CODE += $(EXERCISES)
 # So is the recording of real systems, for the validation page.
-CODE += $(wildcard $(addprefix tests/real-systems/,cases.json measurements.json differences.json))
+CODE += $(wildcard $(addprefix static/real-systems/,cases.json measurements.json differences.json))
 # So are the puzzles, for grading.
 PUZZLES := $(wildcard static/chapters/*/break-*.toml)
 CODE += $(PUZZLES)
