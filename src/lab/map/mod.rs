@@ -30,6 +30,7 @@ use std::rc::Rc;
 use netsplit_sim::ids::{Endpoint, MessageId, NodeId, SiteId};
 use netsplit_sim::setup::Position;
 
+use crate::design::membership::Place;
 use crate::map::layout::detail::Chosen;
 use crate::state::geometry::{Point, Rect, Size, View};
 use crate::state::run::Run;
@@ -174,6 +175,12 @@ impl MapState {
     #[cfg(test)]
     pub(crate) fn view(&self) -> View {
         self.view
+    }
+
+    /// Where a click at this point would add a node or a client.
+    pub fn place_for_newcomer(&self, workspace: &Workspace, at: Point) -> Place {
+        let map = self.read(workspace);
+        Place::on_map(map.run, map.site_near(at).or(map.inside()), self.place(at))
     }
 
     /// The position that a point of the map shows.

@@ -62,7 +62,7 @@ pub(crate) fn map_layer(handle: &Handle) -> Option<Html> {
         };
         let (at, scale) = (diagram_input::place(&map, &event), platform::map_scale(&map));
         let place = handle.look(|lab, side| {
-            Place::on_map(&lab.maps[side], &lab.workspace, Point::new(at.x / scale, at.y / scale))
+            lab.maps[side].place_for_newcomer(&lab.workspace, Point::new(at.x / scale, at.y / scale))
         });
         handle.to(To::Each).act(move |lab, side| lab.add(side, chosen, &place));
     });

@@ -10,11 +10,8 @@ use netsplit_sim::sites::Coordinates;
 
 use super::{Newcomer, texts};
 use crate::design::setup::headline::placement::next_city;
-use crate::map::MapState;
-use crate::state::geometry::Point;
 use crate::state::run::Run;
 use crate::state::run::projection::unproject;
-use crate::state::workspace::Workspace;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Place {
@@ -29,12 +26,12 @@ pub enum Place {
 }
 
 impl Place {
-    pub fn on_map(state: &MapState, workspace: &Workspace, at: Point) -> Self {
-        let map = state.read(workspace);
-        match map.site_near(at).or(map.inside()) {
-            Some(site) => Self::Named(map.run.names.site(site).to_owned()),
-            None if map.run.has_sites() => Self::Land(unproject(state.place(at))),
-            None => Self::At(state.place(at)),
+    /// The place of a click at this position on the map, which may have hit a site.
+    pub(crate) fn on_map(run: &Run, site: Option<SiteId>, position: Position) -> Self {
+        match site {
+            Some(site) => Self::Named(run.names.site(site).to_owned()),
+            None if run.has_sites() => Self::Land(unproject(position)),
+            None => Self::At(position),
         }
     }
 

@@ -166,7 +166,7 @@ fn a_limit_or_a_lock_is_explained() {
 #[test]
 fn a_click_chooses_a_site_or_empty_land() {
     let lab = two_data_centres("raft");
-    let at = |point| Place::on_map(&lab.maps[Side::A], &lab.workspace, point);
+    let at = |point| lab.maps[Side::A].place_for_newcomer(&lab.workspace, point);
     assert_eq!(at(lab.map(Side::A).card(SiteId(1)).unwrap().centre()), named("London"));
     assert!(matches!(at(Point::new(410.0, 435.0)), Place::Land(_)));
 }
