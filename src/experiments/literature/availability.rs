@@ -43,7 +43,7 @@ pub(super) fn nines(effort: Effort) -> Vec<Figure> {
         .iter()
         .map(|&(availability, hours, unit, of_hour, rounding)| {
             Figure::new(
-                texts::downtime(percent(availability), unit),
+                texts::downtime(exact_percent(availability), unit),
                 downtime_h(availability) / of_hour,
                 hours / of_hour,
                 rounding + 1e-9,
@@ -67,7 +67,8 @@ pub(super) fn nines(effort: Effort) -> Vec<Figure> {
     figures
 }
 
-fn percent(share: f64) -> String {
+/// With every nine, and without the sign, such as `99.999`.
+fn exact_percent(share: f64) -> String {
     let text = format!("{:.6}", share * 100.0);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }

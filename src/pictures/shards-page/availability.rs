@@ -2,6 +2,7 @@
 //!
 //! The bands take the width of the list, so that they line up with a time axis above it. The letters and the readings lie outside.
 
+use netsplit_geometry::css_percent;
 use netsplit_shards::headline::Tone;
 use netsplit_shards::health::Condition;
 use netsplit_shards::health::rows::{Band, Look, Note, Row};
@@ -32,7 +33,7 @@ fn row(row: &Row, explain: &Callback<Key>) -> Html {
         Tone::Plain | Tone::Good => "plain",
     };
     let note = |note: &Note| {
-        html! { <text class={note.is_on_outage.then_some("on-outage")} x={format!("{:.1}%", note.x)} dx="0.3em" y="50%">{ note.text.clone() }</text> }
+        html! { <text class={note.is_on_outage.then_some("on-outage")} x={css_percent(note.x)} dx="0.3em" y="50%">{ note.text.clone() }</text> }
     };
     let onclick = row.key.filter(|_| row.condition != Condition::Working).map(|key| {
         let explain = explain.clone();

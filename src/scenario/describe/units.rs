@@ -86,6 +86,11 @@ pub fn grouped(value: f64) -> String {
     text
 }
 
+/// Rounded to the nearest value with this many decimals, so unlike [`percent`] it may show `100%` for less.
+pub fn rounded_percent(fraction: f64, decimals: usize) -> String {
+    texts::percent(format!("{:.decimals$}", 100.0 * fraction))
+}
+
 /// Never rounds up to 100%: 0.9999 is `99.99%`.
 pub fn percent(share: f64) -> String {
     let value = share * 100.0;

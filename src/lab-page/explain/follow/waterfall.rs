@@ -1,5 +1,6 @@
 //! Draws the followed request's waterfall, with its total and the stacked bar of what the time was spent on.
 
+use netsplit_geometry::css_percent;
 use netsplit_lab::Effect;
 use netsplit_lab::explain::follow::fan_out::{FanOutRows, ShardRow};
 use netsplit_lab::explain::follow::waterfall::{Bar, Row, Waterfall};
@@ -37,7 +38,7 @@ fn draw(trace: &RequestTrace, waterfall: Waterfall, offer: Option<Html>) -> Html
     let Waterfall { title, subtitle, outcome, ticks, rows, fan_out, totals, stop, others } = waterfall;
     let (latency, has_failed) = (trace.latency(), trace.stop.is_some() && !trace.is_pending());
     let tick =
-        |(x, label): &(f64, String)| html! { <text x={percent(*x)} y="0.9em">{ label.clone() }</text> };
+        |(x, label): &(f64, String)| html! { <text x={css_percent(*x)} y="0.9em">{ label.clone() }</text> };
     let total = |bar: &Bar| {
         html! {
             <li data-spent={bar.spent.name()} data-value={bar.duration.0.to_string()}>
@@ -114,7 +115,8 @@ fn shard_row(
 }
 
 fn timing(bar: Bar, ticks: &[(f64, String)]) -> Html {
-    let guide = |(x, _): &(f64, String)| html! { <line x1={percent(*x)} x2={percent(*x)} y2="100%" /> };
+    let guide =
+        |(x, _): &(f64, String)| html! { <line x1={css_percent(*x)} x2={css_percent(*x)} y2="100%" /> };
     html! {
         <>
             <svg aria-hidden="true">{ for ticks.iter().map(guide) }{ block(bar) }</svg>
@@ -124,13 +126,9 @@ fn timing(bar: Bar, ticks: &[(f64, String)]) -> Html {
 }
 
 fn block(Bar { spent, left, width, .. }: Bar) -> Html {
-    html! { <rect class={spent.name()} x={percent(left.min(100.0 - THINNEST))} width={percent(width.max(THINNEST))} y="15%" height="70%" /> }
+    html! { <rect class={spent.name()} x={css_percent(left.min(100.0 - THINNEST))} width={css_percent(width.max(THINNEST))} y="15%" height="70%" /> }
 }
 
 fn milliseconds(bar: &Bar) -> String {
     units::three_digits(bar.duration.as_ms())
-}
-
-fn percent(value: f64) -> String {
-    format!("{value:.2}%")
 }

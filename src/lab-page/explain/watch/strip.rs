@@ -1,5 +1,6 @@
 //! Draws each copy's value over time, in the Consistency meter.
 
+use netsplit_geometry::css_percent;
 use netsplit_lab::explain::watch::strip::{Flag, Row, ValueStrip};
 use netsplit_lab::state::geometry::Rect;
 use netsplit_lab::state::run::values::{Look, ValueTile};
@@ -17,10 +18,6 @@ const ROW: f64 = 1.15;
 /// With more rows than this, the text is smaller.
 const ROOMY_ROWS: usize = 9;
 
-fn percent(value: f64) -> String {
-    format!("{value:.1}%")
-}
-
 pub(crate) fn view(ValueStrip { key, rows, omitted, flags, cuts, ends: [from, to] }: &ValueStrip) -> Html {
     let height = 100.0 / rows.len().max(1) as f64;
     let has_sites = rows.iter().any(|row| !row.site.is_empty());
@@ -30,13 +27,13 @@ pub(crate) fn view(ValueStrip { key, rows, omitted, flags, cuts, ends: [from, to
     };
     let row = |(index, Row { name, site, spans, .. }): (usize, &Row)| {
         let (top, middle) =
-            (percent((index as f64 + gap(index)) * height), percent((index as f64 + 0.5) * height));
+            (css_percent((index as f64 + gap(index)) * height), css_percent((index as f64 + 0.5) * height));
         let span = |(start, end, ValueTile { text, look, .. }): &(f64, f64, ValueTile)| {
             html! {
                 <g class={classes!("value-tile", look.id())} data-look={look.id()}>
-                    <rect class="face" x={percent(*start)} y={top.clone()} width={percent(end - start)} height={percent((1.0 - gap(index) - gap(index + 1)) * height)} rx="3" />
+                    <rect class="face" x={css_percent(*start)} y={top.clone()} width={css_percent(end - start)} height={css_percent((1.0 - gap(index) - gap(index + 1)) * height)} rx="3" />
                     if end - start > LETTER * text.chars().count() as f64 {
-                        <text class="digits" x={percent(f64::midpoint(*start, *end))} y={middle.clone()}>{ text.clone() }</text>
+                        <text class="digits" x={css_percent(f64::midpoint(*start, *end))} y={middle.clone()}>{ text.clone() }</text>
                     }
                 </g>
             }
@@ -48,24 +45,24 @@ pub(crate) fn view(ValueStrip { key, rows, omitted, flags, cuts, ends: [from, to
     let flag = |(index, Flag { x, row, text, short, is_stale }): (usize, &Flag)| {
         let (top, end) = (
             -0.5 - 1.25 * lanes(&flags[..index]) as f64,
-            percent(row.map_or(0.0, |row| (row as f64 + 0.1) * height)),
+            css_percent(row.map_or(0.0, |row| (row as f64 + 0.1) * height)),
         );
         let is_clear = flags.get(index + 1).is_none_or(|next| next.x > 60.0);
         html! {
             <g class={classes!("response", is_stale.then_some("stale"))}>
               if let Some(short) = short {
                 <title>{ text.clone() }</title>
-                <circle cx={percent(*x)} cy={end.clone()} r="0.65em" />
-                <text class="short" x={percent(*x)} y={end}>{ short.clone() }</text>
+                <circle cx={css_percent(*x)} cy={end.clone()} r="0.65em" />
+                <text class="short" x={css_percent(*x)} y={end}>{ short.clone() }</text>
               } else {
-                <line x1={percent(*x)} x2={percent(*x)} y1={format!("{:.2}em", top + 0.2)} y2={end.clone()} />
-                <circle cx={percent(*x)} cy={end} r="3.5" />
-                <text x={percent(x.max(if is_clear { 40.0 } else { 30.0 }))} dx="-0.2em" y={format!("{top:.2}em")}>{ text.clone() }</text>
+                <line x1={css_percent(*x)} x2={css_percent(*x)} y1={format!("{:.2}em", top + 0.2)} y2={end.clone()} />
+                <circle cx={css_percent(*x)} cy={end} r="3.5" />
+                <text x={css_percent(x.max(if is_clear { 40.0 } else { 30.0 }))} dx="-0.2em" y={format!("{top:.2}em")}>{ text.clone() }</text>
               }
             </g>
         }
     };
-    let cut = |(start, end): &(f64, f64)| html! { <rect x={percent(*start)} y="100%" width={percent(end - start)} height="3" /> };
+    let cut = |(start, end): &(f64, f64)| html! { <rect x={css_percent(*start)} y="100%" width={css_percent(end - start)} height="3" /> };
     let legend = |(look, name): (Look, &'static str)| {
         let sample = tile(&ValueTile::new("", look), Rect::new(1.0, 1.0, 18.0, 18.0));
         let is_used = rows.iter().flat_map(|row| &row.spans).any(|(.., tile)| tile.look == look);
@@ -106,7 +103,7 @@ pub(crate) fn view(ValueStrip { key, rows, omitted, flags, cuts, ends: [from, to
             { for flags.iter().enumerate().rev().map(flag) }
             <g class="cuts">
                 { for cuts.iter().map(cut) }
-                if let Some((start, end)) = cuts.first() { <text x={percent(f64::midpoint(*start, *end).clamp(35.0, 62.0))} y="100%" dy="1.25em">{ texts::LINK_CUT }</text> }
+                if let Some((start, end)) = cuts.first() { <text x={css_percent(f64::midpoint(*start, *end).clamp(35.0, 62.0))} y="100%" dy="1.25em">{ texts::LINK_CUT }</text> }
             </g>
             <text y="100%" dy="1.25em">{ from.clone() }</text>
             <text x="90%" y="100%" dy="1.25em">{ to.clone() }</text>

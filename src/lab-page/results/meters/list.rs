@@ -1,11 +1,12 @@
 //! The list of meters. An open meter has its strip, and a folded one is a single line.
 
+use netsplit_geometry::css_percent;
 use netsplit_lab::results::meters::numbers::Kind;
 use netsplit_lab::results::meters::{Meter, MetersView};
 use netsplit_lab::results::status::Tone;
 use netsplit_lab::state::page::route::{Embedded, Route};
 
-use super::{Form, flag, meter, percent, play_offer, texts};
+use super::{Form, flag, meter, play_offer, texts};
 use crate::explain::watch;
 use crate::state::widgets::icons::{Icon, icon};
 use crate::state::widgets::lazy::SHARDING;
@@ -125,7 +126,7 @@ fn meters(view: MetersView, open: Open, handle: &Handle) -> Html {
             let axis = html! {
                 <svg class="meter-axis" role="group" aria-label={texts::FLAGS}>
                     <svg y="-2.3em" height="3.1em" overflow="visible">{ for flags.iter().rev().map(flag) }</svg>
-                    if let Some((x, title)) = moment { <text x={percent(x)} dx="-0.4em" y="0.6em" data-flag={title}>{ title }</text> }
+                    if let Some((x, title)) = moment { <text x={css_percent(x)} dx="-0.4em" y="0.6em" data-flag={title}>{ title }</text> }
                 </svg>
             };
             Form::Open(html! { <>{ axis }{ play() }</> })

@@ -9,6 +9,7 @@ mod texts;
 
 use std::rc::Rc;
 
+use netsplit_geometry::css_percent;
 use netsplit_lab::explain::follow::Choice;
 use netsplit_lab::results::meters::Meter;
 use netsplit_lab::results::meters::numbers::{Count, Headline, Kind, Number};
@@ -37,12 +38,8 @@ fn play_offer(handle: &Handle) -> Html {
     }
 }
 
-fn percent(value: f64) -> String {
-    format!("{value:.1}%")
-}
-
 fn flag(Flag { x, title, .. }: &Flag) -> Html {
-    html! { <rect class="change" x={percent(*x)} y="75%" width="1.5" height="25%" role="img" data-flag={title.clone()}><title>{ title.clone() }</title></rect> }
+    html! { <rect class="change" x={css_percent(*x)} y="75%" width="1.5" height="25%" role="img" data-flag={title.clone()}><title>{ title.clone() }</title></rect> }
 }
 
 fn explain(handle: &Handle, (side, subject): (Side, Subject)) {
@@ -165,7 +162,7 @@ fn strip(strip: Strip, kind: Kind, axis: Window, handle: &Handle) -> Html {
     let label = |(index, Label { y, name, number: value }): (usize, &Label)| {
         let is_inner = rows > NAMED_ROWS && (1..rows - 1).contains(&index);
         html! {
-            <text class={classes!("label", is_inner.then_some("inner"))} x="100%" dx="0.4em" y={percent(*y)}>{ name.clone() }{ " " }{ for value.iter().map(|value| number("tspan", value, "label")) }</text>
+            <text class={classes!("label", is_inner.then_some("inner"))} x="100%" dx="0.4em" y={css_percent(*y)}>{ name.clone() }{ " " }{ for value.iter().map(|value| number("tspan", value, "label")) }</text>
         }
     };
     let strip = Rc::new(strip);
@@ -186,7 +183,7 @@ fn strip(strip: Strip, kind: Kind, axis: Window, handle: &Handle) -> Html {
                 { for strip.paths.iter().map(|(class, d)| html! { <path class={*class} d={d.clone()} /> }) }
             </svg>
             { for strip.notes.iter().map(|(x, y, class, text)| html! {
-                <text class={*class} x={percent(*x)} dx="0.25em" y={percent(*y)}>{ text.clone() }</text>
+                <text class={*class} x={css_percent(*x)} dx="0.25em" y={css_percent(*y)}>{ text.clone() }</text>
             }) }
             { for strip.labels.iter().enumerate().map(label) }
             if rows > NAMED_ROWS { <text class="label others" x="100%" dx="0.4em" y="50%">{ texts::more_rows(rows - 2) }</text> }

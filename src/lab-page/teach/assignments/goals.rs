@@ -1,5 +1,6 @@
 //! The goals in words, each with what the current run achieves.
 
+use netsplit_geometry::css_percent;
 use netsplit_gradebook::assignment::Goal;
 use netsplit_gradebook::assignment::judge::Reached;
 use netsplit_gradebook::assignment::trials::MEASURED;
@@ -98,7 +99,7 @@ pub(super) fn in_words(lab: &Lab) -> Html {
 /// A bar for the measured value, with a tick at the limit. The text below it has the numbers.
 pub(super) fn gauge(goal: &Goal, reached: &Reached) -> Option<Html> {
     let (value, limit) = goal.gauge(reached.value?)?;
-    let [value, limit] = [value, limit].map(|fraction| format!("{:.1}%", 100.0 * fraction.min(1.0)));
+    let [value, limit] = [value, limit].map(|fraction| css_percent(100.0 * fraction.min(1.0)));
     Some(html! {
         <svg class="goal-gauge" aria-hidden="true">
             <rect y="3" width="100%" height="6" /><rect class="value" y="3" width={value} height="6" />

@@ -4,7 +4,6 @@ use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::StepAction;
 use netsplit_shards::load::bottleneck::Bottleneck;
 use netsplit_shards::load::bottleneck::Cause;
-use netsplit_shards::load::percent;
 use netsplit_shards::load::throughput::Throughput;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::NodeId;
@@ -105,7 +104,7 @@ fn without_overload(run: &Run, effect: &Effect) -> Option<Status> {
     } else {
         return None;
     };
-    let detail = texts::busiest_node(percent(run.load.busiest()));
+    let detail = texts::busiest_node(units::rounded_percent(run.load.busiest(), 0));
     Some(Status { detail, ..Status::new(Tone::Plain, text) })
 }
 

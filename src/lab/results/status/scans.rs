@@ -2,12 +2,12 @@
 //! evenly the load is spread.
 
 use netsplit_shards::demand::Demand;
-use netsplit_shards::load::percent;
 use netsplit_sim::history::Many;
 use netsplit_sim::time::Span;
 
 use super::texts;
 use crate::state::run::Run;
+use crate::units;
 
 /// The numbers change once in this time, so that they can be read.
 const STEP: Span = Span::from_s(1);
@@ -32,8 +32,13 @@ pub(super) fn sentence(run: &Run) -> Option<String> {
     }
     let demand = Demand::steady(history, map, end);
     let (mean, total) = (f64::from(shards) / f64::from(scans), demand.by_shard.iter().sum::<f64>());
-    (total > 0.0)
-        .then(|| texts::scans_and_load(format!("{mean:.1}"), map.shards.len(), percent(demand.most / total)))
+    (total > 0.0).then(|| {
+        texts::scans_and_load(
+            format!("{mean:.1}"),
+            map.shards.len(),
+            units::rounded_percent(demand.most / total, 0),
+        )
+    })
 }
 
 #[cfg(test)]

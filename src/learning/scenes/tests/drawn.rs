@@ -69,7 +69,7 @@ fn strip_calendar_and_figure_say_the_same_with_every_setting() {
                 let shapes = picture(&player, tall).shapes;
                 let ((strips, days), texts) = (dark(&shapes), texts(&shapes));
                 let (drawn, told) = if scene.below.name == "strips" {
-                    (strips[strips.len() - 1], uptime::percent(open))
+                    (strips[strips.len() - 1], uptime::availability_label(open))
                 } else {
                     (days / 365.0, format!("{} closed", nines::duration((1.0 - open) * 365.0)))
                 };

@@ -2,6 +2,7 @@
 
 mod texts;
 
+use netsplit_geometry::css_percent;
 use netsplit_shards::moves::{DOTTED_KEYS, Meters, Tally};
 use netsplit_shards::names::Colour;
 use yew::prelude::*;
@@ -56,9 +57,9 @@ fn filled(is_filled: bool) -> &'static str {
 }
 
 fn bar(count: usize, all: usize) -> Html {
-    let percent = |keys: usize| format!("{:.2}%", 100.0 * keys as f64 / all as f64);
+    let length = |keys: usize| css_percent(100.0 * keys as f64 / all as f64);
     let part = |from: usize, keys: usize| {
-        html! { <rect class={filled(from < count)} x={percent(from)} width={percent(keys)} height="100%" rx="3" /> }
+        html! { <rect class={filled(from < count)} x={length(from)} width={length(keys)} height="100%" rx="3" /> }
     };
     html! {
         <svg aria-hidden="true">

@@ -90,7 +90,7 @@ impl NodeLoad {
 
     /// Such as `56%`. Empty if its capacity is unlimited.
     pub fn percent(&self) -> String {
-        self.busy.map(percent).unwrap_or_default()
+        self.busy.map(|busy| units::rounded_percent(busy, 0)).unwrap_or_default()
     }
 
     /// The requests per second that it serves, in whole or in part.
@@ -105,7 +105,7 @@ impl NodeLoad {
 
     /// Such as `56% busy`. Empty if its capacity is unlimited.
     pub fn label(&self) -> String {
-        self.busy.map(|busy| texts::busy(percent(busy))).unwrap_or_default()
+        self.busy.map(|busy| texts::busy(units::rounded_percent(busy, 0))).unwrap_or_default()
     }
 
     /// A whole number, and at least 1 if it refuses anything.
@@ -120,11 +120,6 @@ impl NodeLoad {
         let parts = [self.busy.map(|_| self.label()), waiting, refused];
         parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
     }
-}
-
-/// A fraction in whole percent, such as `56%`.
-pub fn percent(fraction: f64) -> String {
-    format!("{:.0}%", 100.0 * fraction)
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -1,5 +1,6 @@
 //! Edits a slide's start and stops, with a slider for each below a timeline of the run.
 
+use netsplit_geometry::css_percent;
 use netsplit_lab::teach::present::timing::{Change, Timing, own_caption};
 use netsplit_scenario::model::{Bookmark, limits};
 use web_sys::HtmlInputElement;
@@ -95,7 +96,7 @@ fn moment(handle: &Handle, index: usize, timing: &Timing, stop: Option<usize>, a
 /// The run's faults and steps, and the part of it that the slide plays.
 fn timeline(timing: &Timing) -> Html {
     let end = timing.end();
-    let x = |at: Time| format!("{:.2}%", 100.0 * at.min(end).0 as f64 / end.0 as f64);
+    let x = |at: Time| css_percent(100.0 * at.min(end).0 as f64 / end.0 as f64);
     let width = |from: Time, to: Time| x(Time(to.min(end).0.saturating_sub(from.0)));
     let line = |class: &'static str, at: Time, from: &'static str| html! { <line {class} x1={x(at)} x2={x(at)} y1={from} y2="100%" /> };
     let (faults, played_until) = (timing.faults(), timing.stops().last().map_or(end, |stop| stop.at));

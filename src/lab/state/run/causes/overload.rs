@@ -1,10 +1,9 @@
 //! Puts the cause of an overload into words, for the headline and “Why?”.
 
 use netsplit_shards::load::bottleneck::{Bottleneck, Cause};
-use netsplit_shards::load::percent;
 
 use super::texts;
-use crate::describe;
+use crate::{describe, units};
 use crate::state::run::Run;
 
 pub(crate) struct Overload<'a> {
@@ -38,7 +37,7 @@ impl Run {
         let empty = bottleneck.without_shard.map(|node| self.place_name(node.into()));
         let idlest = || {
             let busy = self.load.nodes[bottleneck.idlest.index()].busy.unwrap_or_default();
-            texts::has_room(self.place_name(bottleneck.idlest.into()), percent(busy))
+            texts::has_room(self.place_name(bottleneck.idlest.into()), units::rounded_percent(busy, 0))
         };
         let (reason, advice) = match &bottleneck.cause {
             // Only a script's author knows what another node or sharding would do for it.
@@ -59,25 +58,26 @@ impl Run {
             }
             Cause::LeaderTakesWrites => (texts::takes_every_write(role), texts::SHARD_THE_WRITES.to_owned()),
             Cause::LeaderTakesAll => (texts::serves_every_request(role), texts::READ_ELSEWHERE.to_owned()),
-            Cause::Clients(requests) => {
-                (texts::clients_prefer(percent(*requests), name), texts::SPREAD_CLIENTS.to_owned())
-            }
+            Cause::Clients(requests) => (
+                texts::clients_prefer(units::rounded_percent(*requests, 0), name),
+                texts::SPREAD_CLIENTS.to_owned(),
+            ),
             Cause::Forwarding => (texts::forwards(name), texts::CACHE_THE_MAP.to_owned()),
             Cause::RisingKeys => (texts::KEYS_RISE.to_owned(), texts::HASH_THE_KEYS.to_owned()),
             Cause::HotKey { key, requests } => (
-                texts::hot_key(describe::key(*key), percent(*requests)),
+                texts::hot_key(describe::key(*key), units::rounded_percent(*requests, 0)),
                 texts::KEY_IS_INDIVISIBLE.to_owned(),
             ),
             Cause::HotShard { label, requests, has_replicas, .. } => {
                 let reason = if *has_replicas {
-                    texts::hot_shard(label, percent(*requests))
+                    texts::hot_shard(label, units::rounded_percent(*requests, 0))
                 } else {
                     texts::only_holder(name, label)
                 };
                 (reason, self.advice_on_shard(label, empty))
             }
             Cause::SeveralShards { count, requests } => {
-                (texts::several_shards(name, count, percent(*requests)), idlest())
+                (texts::several_shards(name, count, units::rounded_percent(*requests, 0)), idlest())
             }
             Cause::Unknown => (texts::has_most_work(name), idlest()),
         };

@@ -1,5 +1,7 @@
 //! Draws the summary of a year: the availability formula with that year's numbers, and the downtime that each nine allows.
 
+use netsplit_scenario::describe::units::rounded_percent;
+
 use super::uptime::{is_open, shown_ns};
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
@@ -34,12 +36,7 @@ fn formula(up: Option<f64>) -> Vec<Shape> {
     let mut shapes = equation(36.0, texts::AVAILABILITY, texts::FORMULA_ABOVE, texts::FORMULA_BELOW);
     if let Some(up) = up {
         let (uptime, downtime) = (duration(up * DAYS), duration((1.0 - up) * DAYS));
-        shapes.extend(equation(
-            110.0,
-            &format!("{:.2}%", 100.0 * up),
-            &uptime,
-            &format!("{uptime} + {downtime}"),
-        ));
+        shapes.extend(equation(110.0, &rounded_percent(up, 2), &uptime, &format!("{uptime} + {downtime}")));
     }
     shapes
 }
@@ -59,7 +56,7 @@ fn table() -> Vec<Shape> {
     for nines in 1..=MOST_NINES {
         let (y, bar) = (4.0 + 43.0 * nines as f64, WIDTH * down);
         down /= 10.0;
-        let percent = format!("{:.1$}%", 100.0 * (1.0 - down), nines.saturating_sub(2));
+        let percent = rounded_percent(1.0 - down, nines.saturating_sub(2));
         shapes.extend(row("ms", y, [&nines.to_string(), &percent, &duration(down * DAYS)]));
         shapes.push(path("lines", format!("M0 {}H{WIDTH}", y + 16.0)));
         shapes.push(rect("downtime", (WIDTH - bar / 2.0, y + 12.0), (bar, 8.0), 0.0));

@@ -1,6 +1,7 @@
 //! Draws a timeline of each machine's uptime, and below it, for each rule that was tried, a timeline of when the shop was
 //! open.
 
+use netsplit_scenario::describe::units::rounded_percent;
 use netsplit_sim::ids::ClientId;
 
 use crate::drawings::props::machine;
@@ -42,7 +43,7 @@ pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
             if shown > 0.0 {
                 let share = share(&recording.snapshots, shown, is_so);
                 let middle = (place[2] + 34.0, (place[1] + place[3]) / 2.0 + 6.0);
-                shapes.push(text("ms", middle, percent(share)));
+                shapes.push(text("ms", middle, availability_label(share)));
             }
         };
     for machine in 0..machines {
@@ -99,8 +100,8 @@ pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
 }
 
 /// Near 100%, the first decimal is what matters.
-pub(crate) fn percent(share: f64) -> String {
-    format!("{:.1$}%", share * 100.0, usize::from((0.985..0.9995).contains(&share)))
+pub(crate) fn availability_label(share: f64) -> String {
+    rounded_percent(share, usize::from((0.985..0.9995).contains(&share)))
 }
 
 /// How much of the run has been shown.
