@@ -7,6 +7,7 @@
 //! | module | content |
 //! |---|---|
 //! | [`sweep`] | varies one or two [parameters](sweep_parameter) over many seeds, with [`statistics`] and formulas from [`theory`] |
+//! | [`design`] | resizes a cluster and keeps its replication mode |
 //! | [`all_modes`] | replays a scenario under the main [`replication_modes`], with and without its faults |
 //! | [`fault_search`] | finds a minimal set of faults that violates a guarantee |
 //! | [`literature`] | reproduces published results; [`wars`] is the model of quorums that some of them use |
@@ -15,6 +16,7 @@
 //! | [`run_file`] | writes a run as JSON |
 
 pub mod all_modes;
+pub mod design;
 pub mod fault_search;
 pub mod first_leader;
 pub mod history_check;

@@ -178,17 +178,38 @@ impl ReplicationMode {
     }
 
     pub fn apply(&self, scenario: &mut Scenario) {
-        let Some(entry) = netsplit_protocols::find(self.protocol) else { return };
+        let nodes = scenario.group_size();
+        for (parameter, value) in self.values_in(scenario) {
+            scenario.protocol.set(&parameter, value, nodes);
+        }
+    }
+
+    /// The parameters that would have to change for a scenario to start in this mode, with their new values.
+    pub(crate) fn changes_to(&self, scenario: &Scenario) -> Vec<(String, ParameterValue)> {
+        let nodes = scenario.group_size();
+        let change = |(Parameter { id, range, .. }, value): (Parameter, u64)| {
+            let [wanted, default] =
+                [value, range.default_value(nodes)].map(|value| ParameterValue::from_value(&range, value));
+            (*scenario.protocol.parameters.get(id).unwrap_or(&default) != wanted)
+                .then(|| (id.to_owned(), wanted))
+        };
+        self.values_in(scenario).into_iter().filter_map(change).collect()
+    }
+
+    /// The parameters that this mode sets, with their values in a cluster of the scenario's size.
+    fn values_in(&self, scenario: &Scenario) -> Vec<(Parameter, u64)> {
+        let Some(entry) = netsplit_protocols::find(self.protocol) else { return Vec::new() };
         let n = match entry.profile().replication_factor.and_then(|id| scenario.protocol.parameters.get(id)) {
             Some(ParameterValue::Count(n)) => Some(*n),
             _ => None,
         };
         let (nodes, replicas) = (scenario.group_size(), replicas(scenario, n));
-        for parameter in (entry.about)().parameters {
-            if let Some((_, to)) = self.settings.iter().find(|(id, _)| *id == parameter.id) {
-                scenario.protocol.set(&parameter, value(*to, &parameter, nodes, replicas), nodes);
-            }
-        }
+        let with_value = |parameter: Parameter| {
+            let (_, to) = self.settings.iter().find(|(id, _)| *id == parameter.id)?;
+            let value = value(*to, &parameter, nodes, replicas);
+            Some((parameter, value))
+        };
+        (entry.about)().parameters.into_iter().filter_map(with_value).collect()
     }
 }
 

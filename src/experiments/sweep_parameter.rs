@@ -1,4 +1,5 @@
 //! The parameters that a sweep can vary. Each is one numeric setting of a scenario, with an id and bounds.
+//! `--set`, the lab's Settings and its pinned slider change a scenario through them too.
 //!
 //! An id matches the setting's name in a scenario file, if it has one (`acks`, `base_ms`, `per_second`).
 //! Sharding parameters have the prefix `split.`. The clients' timeout has the prefix `client_`, because
@@ -8,17 +9,21 @@
 use netsplit_protocols::partitioning;
 use netsplit_scenario::model::limits;
 use netsplit_scenario::model::settings::{self, Inner, Number, Setting, Visitor};
-use netsplit_scenario::model::{Overrides, Scenario};
+use netsplit_scenario::model::{Overrides, Scenario, StepAction};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::layout::ShardSettings;
 use netsplit_sim::protocol::Settings as _;
 use netsplit_sim::protocol::{Parameter, Range};
 use netsplit_sim::setup::KeyPick;
 use netsplit_sim::time::Span;
 
-use crate::texts;
+use crate::replication_modes::ReplicationMode;
+use crate::{design, texts};
 
 /// The maximum number of steps in a range of values. A sweep's own limit is lower.
 const VALUES_OF_A_RANGE: u32 = 1_000;
+
+const REPLICAS: &str = "split.replicas";
 
 /// A numeric setting of a scenario that a sweep can vary.
 #[derive(Clone, Debug, PartialEq)]
@@ -309,18 +314,33 @@ fn of_parameter(
     }
 }
 
-/// Sets a parameter of a scenario. The value is clamped to the parameter's bounds.
+/// Sets a parameter for the whole run. The value is clamped to the parameter's bounds.
 pub fn set_value(scenario: &mut Scenario, id: &str, value: f64) -> Result<(), String> {
+    set_value_in_mode(scenario, None, id, value)
+}
+
+/// Sets several parameters. The sizes come first, because keeping the mode would overwrite a quorum that was set before.
+pub fn set_values(scenario: &mut Scenario, values: &[(&str, f64)]) -> Result<(), String> {
+    let mut values = values.to_vec();
+    values.put_in_order_by_key(|(id, _)| (*id != "nodes", *id != REPLICAS));
+    values.into_iter().try_for_each(|(id, value)| set_value(scenario, id, value))
+}
+
+/// Like [`set_value`], for a user who has `chosen` a mode: see [`design`].
+pub fn set_value_in_mode(
+    scenario: &mut Scenario,
+    chosen: Option<&'static ReplicationMode>,
+    id: &str,
+    value: f64,
+) -> Result<(), String> {
     let all = parameters_of(scenario);
     let parameter = find(&all, id)?;
     let (least, most) = parameter.bounds;
-    let value = value.clamp(least, most);
+    let value = if parameter.whole { libm::round(value) } else { value }.clamp(least, most);
     match id {
         "distances" => spread(scenario, value),
-        "nodes" => {
-            scenario.start_with_final_nodes();
-            scenario.resize_nodes(value as usize);
-        }
+        "nodes" => design::resize(scenario, chosen, value as usize),
+        REPLICAS => design::set_replicas(scenario, chosen, value as u16),
         "keys" => scenario.resize_keys(value as u32),
         "clients" => scenario.resize_clients(value as usize),
         "read_share" => {
@@ -356,6 +376,7 @@ fn set_protocol_or_sharding_parameter(scenario: &mut Scenario, id: &str, value: 
         let nodes = scenario.nodes.len() as u16;
         if let (Some(parameter), Some(split)) = (parameter, &mut scenario.partitioning) {
             split.set(&parameter, raw(&parameter), nodes);
+            remove_from_script(scenario, parameter.id, true);
         }
         scenario.clamp_counts();
     } else {
@@ -363,8 +384,24 @@ fn set_protocol_or_sharding_parameter(scenario: &mut Scenario, id: &str, value: 
         let parameter = protocol_parameters(scenario).into_iter().find(|parameter| plain(id, parameter));
         if let Some(parameter) = parameter {
             scenario.protocol.set(&parameter, raw(&parameter), group);
+            remove_from_script(scenario, parameter.id, false);
         }
     }
+}
+
+/// A step that sets the parameter later would override the new value. A step for a single node is an event, so it stays.
+fn remove_from_script(scenario: &mut Scenario, id: &str, is_of_sharding: bool) {
+    scenario.script.retain_mut(|step| {
+        let StepAction::Configure { node: None, parameters, partitioning } = &mut step.action else {
+            return true;
+        };
+        if is_of_sharding {
+            partitioning.remove(id)
+        } else {
+            parameters.remove(id)
+        };
+        !parameters.is_empty() || !partitioning.is_empty()
+    });
 }
 
 /// Multiplies every endpoint's distance from the centroid of the nodes by `times`.

@@ -188,11 +188,10 @@ impl Sweep {
     /// The scenario of a cell, with the original scenario's seed.
     pub fn scenario_of(&self, cell: usize) -> Scenario {
         let mut scenario = self.scenario.clone();
-        for (axis, value) in self.plan.axes.iter().zip(self.values(cell)) {
-            // `new` checked that the parameter exists. Setting the other parameter first may remove it, and
-            // then there is nothing to set.
-            let _ = sweep_parameter::set_value(&mut scenario, &axis.knob, value);
-        }
+        let values: Vec<_> =
+            self.plan.axes.iter().map(|axis| axis.knob.as_str()).zip(self.values(cell)).collect();
+        // `new` checked that both parameters exist. Setting one may remove the other, and then there is nothing to set.
+        let _ = sweep_parameter::set_values(&mut scenario, &values);
         scenario
     }
 

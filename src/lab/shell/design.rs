@@ -73,11 +73,10 @@ impl Lab {
 
     /// Releases the pinned slider at this position.
     pub fn move_pin(&mut self, position: &str) {
-        let Some(with_value) = self.compare.pin.release(&self.workspace, position) else { return };
+        let Some(value) = self.compare.pin.release(&self.workspace, position) else { return };
         self.explain.stepper.leave(&mut self.workspace);
-        let run = &self.workspace.runs[Side::A];
-        let design = with_value(run, run.session.scenario());
-        self.compare.trade.continue_with_pin(&|previous| with_value(run, previous), &design);
+        let design = value.in_run(&mut self.workspace, Side::A);
+        self.compare.trade.continue_with_pin(&|previous| value.in_design(previous), &design);
         self.change_design(Source::Pin, false, &mut |lab| {
             lab.workspace.begin_undo_group();
             lab.workspace.edit_from_start(Side::A, design.clone());

@@ -13,6 +13,27 @@ use crate::model::limits;
 use crate::model::{Client, Home, Node, ParameterValue, Parameters, Scenario, StepAction};
 
 impl Scenario {
+    /// Makes this many nodes members for the whole run, in place of any joins and departures. New nodes are spread over the sites.
+    pub fn resize_cluster(&mut self, count: usize) {
+        let spares: Vec<String> =
+            self.nodes.iter().filter(|node| node.spare).map(|node| node.name.clone()).collect();
+        self.start_with_final_nodes();
+        self.script.retain(|step| {
+            !matches!(
+                step.action,
+                StepAction::Do(Action::Reshape(Reshape::Join(_) | Reshape::Leave(_) | Reshape::Remove(_)))
+            )
+        });
+        self.nodes.iter_mut().for_each(|node| node.spare = false);
+        // A node that was added for a join takes its site with it, if nothing else is there.
+        while self.nodes.len() > count.max(1)
+            && self.nodes.last().is_some_and(|last| spares.contains(&last.name))
+        {
+            self.remove_node(NodeId(self.nodes.len() as u16 - 1));
+        }
+        self.spread_nodes(count);
+    }
+
     /// Clamps `count` to [`limits::NODES`]. New nodes copy the last one and get a free position; shrinking removes the
     /// last ones.
     pub fn resize_nodes(&mut self, count: usize) {
@@ -34,10 +55,11 @@ impl Scenario {
     pub fn new_node(&self) -> Node {
         let is_crowded = self.nodes.len() >= RINGED;
         Node {
-            position: free_place(
-                self,
-                |ground| if is_crowded { ground.between() } else { ground.around(1.0) },
-            ),
+            position: free_place(self, |ground| {
+                ground
+                    .within_region()
+                    .unwrap_or_else(|| if is_crowded { ground.between() } else { ground.around(1.0) })
+            }),
             name: free_name(self, 'n'),
             spare: false,
             ..self.nodes.last().cloned().unwrap_or_default()
@@ -150,6 +172,11 @@ fn free_name(scenario: &Scenario, letter: char) -> String {
 /// With more nodes than this, new ones are placed among the others, because rings around them would keep growing.
 const RINGED: usize = 32;
 
+/// The smallest ring on which new endpoints are placed, as a radius in kilometres.
+const SMALLEST_RING_KM: f64 = 300.0;
+/// Even nodes that share one place get a region this wide, so that each new node has a position of its own.
+const SMALLEST_REGION_KM: f64 = 30.0;
+
 /// At a site there is always room.
 fn free_place(scenario: &Scenario, find: impl FnOnce(&Positions) -> Position) -> Position {
     if scenario.sites.is_empty() { find(&Positions::of(scenario)) } else { Position::default() }
@@ -160,8 +187,9 @@ struct Positions {
     /// The centre of the nodes, in kilometres.
     x: f64,
     y: f64,
-    /// How far from there they are on average, at least 300 km.
+    /// How far from there they are on average, at least [`SMALLEST_RING_KM`].
     spread: f64,
+    nodes: Vec<Position>,
     taken: Vec<Position>,
 }
 
@@ -174,7 +202,8 @@ impl Positions {
         let centre = Position { x_km: x as i32, y_km: y as i32 };
         let spread = nodes.iter().map(|p| p.distance_km(centre)).sum::<f64>() / count;
         let clients = scenario.clients.iter().map(|client| client.position);
-        Self { x, y, spread: spread.max(300.0), taken: nodes.into_iter().chain(clients).collect() }
+        let taken = nodes.iter().copied().chain(clients).collect();
+        Self { x, y, spread: spread.max(SMALLEST_RING_KM), nodes, taken }
     }
 
     /// The place at this distance from the centre, in kilometres, and in this direction.
@@ -208,14 +237,30 @@ impl Positions {
 
     /// A place between the nodes, far from the endpoints that are there.
     fn between(&self) -> Position {
-        const PLACES: u32 = 240;
         // The points of a disc are two thirds of its radius from the centre on average, so this one keeps its size.
-        let disc = self.spread * 1.5;
-        // Spread like the seeds of a sunflower.
-        let place = |place| {
-            self.at(disc * libm::sqrt((place + 0.5) / f64::from(PLACES)), place * 0.381_966_011_250_105)
-        };
-        self.most_distant((0..PLACES).map(f64::from).map(place))
+        self.most_distant(self.disc(self.spread * 1.5, 0.0))
+    }
+
+    /// A free place that keeps the greatest distance between two nodes as it is. `None` for a single node, and for a cluster
+    /// that is wide enough for a ring.
+    fn within_region(&self) -> Option<Position> {
+        let farthest =
+            |from: &Position| self.nodes.iter().map(|to| to.distance_km(*from)).fold(0.0, f64::max);
+        let width = self.nodes.iter().map(farthest).fold(SMALLEST_REGION_KM, f64::max);
+        // Turning the disc offers other places to each new node.
+        let places = self.disc(width, self.nodes.len() as f64 * 0.1).filter(|place| farthest(place) <= width);
+        (self.nodes.len() > 1 && width < 2.0 * SMALLEST_RING_KM).then(|| self.most_distant(places))
+    }
+
+    /// Places around the centre, spread like the seeds of a sunflower.
+    fn disc(&self, radius: f64, turns: f64) -> impl Iterator<Item = Position> {
+        const PLACES: u32 = 240;
+        (0..PLACES).map(f64::from).map(move |place| {
+            self.at(
+                radius * libm::sqrt((place + 0.5) / f64::from(PLACES)),
+                turns + place * 0.381_966_011_250_105,
+            )
+        })
     }
 }
 

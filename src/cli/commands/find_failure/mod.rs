@@ -24,7 +24,7 @@ pub(crate) fn find_failure(
     let FindFailureOptions { source, promises, faults, within, set, runs, seed, threads, json } =
         options.clone();
     let mut scenario = open(&source, read)?.scenario;
-    set.iter().try_for_each(|setting| sweep::set(setting, &mut scenario))?;
+    sweep::set(&set, &mut scenario)?;
     let quarry =
         SearchOptions { promises, means: faults, within_contract: within.is_some(), seed, runs, aims: true };
     let hunt = FaultSearcher::new(scenario, quarry).map_err(|problem| format!("{problem}\n"))?;

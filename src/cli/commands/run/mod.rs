@@ -88,9 +88,7 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
     if let Some(seed) = options.seed {
         shared.scenario.seed = seed;
     }
-    for setting in &options.set {
-        sweep::set(setting, &mut shared.scenario)?;
-    }
+    sweep::set(&options.set, &mut shared.scenario)?;
     let scenario = options.explain.as_ref().map(|_| shared.scenario.clone());
     let mut session = Session::new(shared.scenario)
         .map_err(|problems| sentences(&options.source, &problems))?

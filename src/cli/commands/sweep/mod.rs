@@ -8,7 +8,7 @@
 pub(crate) mod options;
 
 use netsplit_experiments::sweep::{Axis, Plan, Results, Sweep, measures};
-use netsplit_experiments::sweep_parameter::{parameters_of, set_value};
+use netsplit_experiments::sweep_parameter::{parameters_of, set_values};
 use netsplit_scenario::Scenario;
 use serde_json::{Value, json};
 
@@ -104,13 +104,21 @@ fn as_commands(sweep: &Sweep, broken: &[Option<Broken>]) -> String {
     if lines.is_empty() { lines } else { heading("Runs that lost a write or violated a guarantee") + &lines }
 }
 
-/// Sets a knob of a scenario to a value, such as `acks=0`.
-pub(crate) fn set(text: &str, scenario: &mut Scenario) -> Result<(), String> {
-    let Axis { knob, values } = axis(text, scenario)?;
-    let [value] = values[..] else {
-        return Err(format!("{text}: expected one value, but found {}\n", values.len()));
-    };
-    set_value(scenario, &knob, value).map_err(|problem| format!("{problem}\n"))
+/// Sets parameters of a scenario, each given like `acks=0`.
+pub(crate) fn set(texts: &[String], scenario: &mut Scenario) -> Result<(), String> {
+    let (original, mut given) = (scenario.clone(), Vec::new());
+    for text in texts {
+        // A parameter's bounds depend on the values before it.
+        let Axis { knob, values } = axis(text, scenario)?;
+        let [value] = values[..] else {
+            return Err(format!("{text}: expected one value, but found {}\n", values.len()));
+        };
+        given.push((knob, value));
+        let values: Vec<_> = given.iter().map(|(id, value)| (id.as_str(), *value)).collect();
+        scenario.clone_from(&original);
+        set_values(scenario, &values).map_err(|problem| format!("{problem}\n"))?;
+    }
+    Ok(())
 }
 
 /// A knob and its values, such as `acks=0..2`.

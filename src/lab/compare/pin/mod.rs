@@ -1,6 +1,6 @@
 //! Pins one numeric setting of the design below the map, as a slider that links, embeds and slides carry.
 //!
-//! `setting` finds and changes the setting, and `stops` chooses the slider's values. The first download only remembers the name.
+//! `setting` finds the setting, and `stops` chooses the slider's values. The first download only remembers the name.
 
 mod setting;
 mod stops;
@@ -8,9 +8,8 @@ mod stops;
 mod tests;
 mod texts;
 
-use netsplit_scenario::Scenario;
-
 use crate::compare::trade::can_compare;
+use crate::design::setup::change::NewValue;
 use crate::design::setup::controls::{Control, Field};
 use crate::state::page::effect::Effect;
 use crate::state::page::outbox::Tone;
@@ -134,18 +133,12 @@ impl Pin {
         self.dragged = position.parse().ok();
     }
 
-    /// Ends the drag. Returns a function that gives a design the value at this position, unless the run has that value already.
-    pub(crate) fn release(
-        &mut self,
-        workspace: &Workspace,
-        position: &str,
-    ) -> Option<impl Fn(&Run, &Scenario) -> Scenario + use<>> {
+    /// Ends the drag. Returns the value at this position, unless the run has that value already.
+    pub(crate) fn release(&mut self, workspace: &Workspace, position: &str) -> Option<NewValue> {
         self.dragged = None;
         let (control, stops, own) =
             self.stops(&workspace.runs[Side::A]).filter(|_| self.is_shown(workspace))?;
         let value = *stops.get(position.parse::<usize>().ok().filter(|position| *position != own)?)?;
-        Some(move |run: &Run, design: &Scenario| {
-            setting::with_value(run, design.clone(), &control.name, value)
-        })
+        NewValue::of(workspace.runs[Side::A].session.scenario(), &control, value)
     }
 }

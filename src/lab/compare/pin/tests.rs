@@ -2,6 +2,9 @@
 
 use std::rc::Rc;
 
+use netsplit_experiments::replication_modes;
+use netsplit_experiments::sweep_parameter::set_value;
+use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Lock;
 use netsplit_scenes::player::bundle::COURSE;
 use netsplit_scenes::scene::{Stage, pack};
@@ -9,15 +12,21 @@ use netsplit_scenes::slider::SliderPlayer;
 use netsplit_scenes::{Performer, Press};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
+use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::time::{Span, Time};
+use netsplit_test_seeds::scaled;
 
 use super::*;
 use crate::Lab;
 use crate::compare::trade::tests::{first_screen, offered, row, try_remedies};
 use crate::design::load::capacity;
 use crate::design::setup::controls::Entry;
+use crate::design::setup::headline::{self, Phrase};
+use crate::design::setup::protocol;
+use crate::design::setup::settings::{self, Settings};
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{BASE, packed_scenes, page, play_on, settle};
+use crate::state::examples;
 use crate::state::page::downloads::Needs;
 use crate::state::page::panels::Panel;
 use crate::teach::share::embed::whole_page;
@@ -38,10 +47,28 @@ fn values(lab: &Lab) -> Vec<f64> {
     lab.compare.pin.stops(lab.run(Side::A)).expect("a setting is pinned").1
 }
 
-fn slide(lab: &mut Lab, value: f64) {
+fn release_at(lab: &mut Lab, value: f64) {
     let position = values(lab).iter().position(|stop| *stop == value).expect("the slider has this value");
     lab.apply(|lab| lab.move_pin(&position.to_string()));
+}
+
+fn slide(lab: &mut Lab, value: f64) {
+    release_at(lab, value);
     try_remedies(lab);
+}
+
+fn design(lab: &Lab) -> Scenario {
+    lab.run(Side::A).session.scenario().clone()
+}
+
+fn sentence(lab: &Lab) -> String {
+    headline::sentence(lab.run(Side::A), lab.page()).replace(['\u{a0}', '\u{202f}'], " ")
+}
+
+fn paused(scenario: &Scenario) -> Lab {
+    let mut lab = crate::shell::tests::lab();
+    assert!(lab.load(scenario.clone()), "{:?}", lab.workspace.out.notices());
+    lab
 }
 
 fn headings(lab: &Lab) -> [String; 2] {
@@ -122,6 +149,142 @@ fn a_protocols_setting_changes_from_the_start_and_replaces_its_steps() {
     lab.switch_mode(Side::A, "raft");
     try_remedies(&mut lab);
     assert!(pinned(&lab).is_none() && !hash(&lab).contains("pin="));
+}
+
+#[test]
+fn pinned_nodes_keep_the_mode_and_return_to_the_first_cluster() {
+    let mut lab = first_screen(1_000);
+    let first = design(&lab);
+    pin(&mut lab, "nodes");
+    for (nodes, expected) in [
+        (4.0, "4 nodes on three continents, synchronous replication, no sharding."),
+        (1.0, "1 node in Ashburn, no replication, no sharding."),
+        (3.0, "3 nodes on three continents, synchronous replication, no sharding."),
+    ] {
+        slide(&mut lab, nodes);
+        assert_eq!(sentence(&lab), expected);
+    }
+    assert_eq!(design(&lab), first);
+}
+
+#[test]
+fn the_mode_outlasts_a_single_node_on_which_something_else_changes() {
+    let mut lab = paused(&examples::ALL[examples::place_of(examples::WELCOME)].scenario());
+    lab.enter("acks", &Entry::Number(0.0), true);
+    for (name, value) in [("nodes", 1.0), ("service_ms", 2.0), ("nodes", 3.0)] {
+        lab.enter(name, &Entry::Number(value), true);
+    }
+    assert_eq!(sentence(&lab), "3 nodes on three continents, asynchronous replication, no sharding.");
+}
+
+#[test]
+fn more_nodes_stay_in_the_same_region() {
+    let file = include_str!("../../../../static/runs/choices/three-or-five-nodes.toml");
+    let mut lab = paused(&netsplit_scenario::format::text::parse(file).expect("it is valid"));
+    for nodes in ["5", "9", "32"] {
+        lab.choose_in_sentence(Phrase::Nodes, nodes);
+        assert!(sentence(&lab).starts_with(&format!("{nodes} nodes within 40 km,")), "{}", sentence(&lab));
+    }
+}
+
+/// Each case takes an example, perhaps in another mode, through some sizes and back to its own.
+#[test]
+#[ignore = "slow"]
+fn the_sentence_settings_the_slider_and_a_sweep_give_the_same_cluster() {
+    let mut compared = 0;
+    for seed in 0..scaled(1_000_u64) {
+        let mut random = stream(seed, Purpose::Trials, 0, 0);
+        let mut pick = |among: usize| random.below(among as u64) as usize;
+        let example = &examples::ALL[pick(examples::ALL.len())];
+        let mut first = example.scenario();
+        let modes = replication_modes::listed(&first);
+        if let Some(mode) = modes.get(pick(2 * modes.len())) {
+            first = mode.over(&first).0;
+        }
+        let has_replicas = first.partitioning.is_some() && !protocol::is_single_copy(&first);
+        let (phrase, name, id) = match has_replicas && pick(2) == 0 {
+            true => (Phrase::Replicas, "partitioning.replicas", "split.replicas"),
+            false => (Phrase::Nodes, "nodes", "nodes"),
+        };
+        if netsplit_scenario::build(&first).is_err() {
+            continue;
+        }
+        let [mut in_sentence, mut in_settings, mut with_slider] = [(); 3].map(|()| paused(&first));
+        let run = in_sentence.run(Side::A);
+        let has_menu = headline::parts(run, in_sentence.page()).iter().any(|part| part.word == Some(phrase));
+        let Some(Field::Number { value: own, .. }) = setting::find(run, name)
+            .filter(|_| has_menu && can_compare(&with_slider.workspace))
+            .map(|one| one.field)
+        else {
+            continue;
+        };
+        let menu = headline::choices(run, phrase);
+        let sizes: Vec<f64> =
+            menu.iter().filter_map(|one| one.id.parse().ok()).filter(|size| *size <= 9.0).collect();
+        // A resize replaces joins and departures, and the sentence doesn't count a node on standby.
+        let is_fixed = design_after(&first, "nodes", first.nodes.len() as f64) == first;
+        let mut path: Vec<f64> = (0..4).map(|_| sizes[pick(sizes.len())]).collect();
+        path.extend(sizes.contains(&own).then_some(own));
+        path.retain(|size| is_fixed || *size != own && *size != run.members().len() as f64);
+        pin(&mut with_slider, name);
+        for &size in &path {
+            let (swept, case) =
+                (design_after(&first, id, size), format!("seed {seed}, {}: {id} {path:?}", example.id));
+            if netsplit_scenario::build(&swept).is_err() {
+                continue;
+            }
+            in_sentence.choose_in_sentence(phrase, &size.to_string());
+            in_settings.enter(name, &Entry::Number(size), true);
+            release_at(&mut with_slider, size);
+            for (way, lab) in
+                [("sentence", &in_sentence), ("Settings", &in_settings), ("slider", &with_slider)]
+            {
+                assert_eq!(design(lab), swept, "{case}: the {way} at {size}");
+            }
+            assert!(size != own || swept == first, "{case}");
+            compared += 1;
+        }
+    }
+    assert!(compared > scaled(2_000), "only {compared} designs were compared");
+}
+
+fn design_after(first: &Scenario, id: &str, value: f64) -> Scenario {
+    let mut design = first.clone();
+    set_value(&mut design, id, value).expect("the parameter exists");
+    design
+}
+
+#[test]
+fn every_slider_sets_its_own_value_as_settings_does() {
+    let mut first = examples::ALL[examples::place_of(examples::WELCOME)].scenario();
+    first.partitioning = Some(netsplit_scenario::model::Partitioning::new("ring"));
+    // These show the controls that depend on them.
+    for client in &mut first.clients {
+        (client.retries, client.backoff, client.breaker) = (1, Span::from_ms(10), 3);
+    }
+    let [mut in_settings, mut with_slider] = [(); 2].map(|()| paused(&first));
+    let all = [Settings::Protocol, Settings::Sharding, Settings::Cluster, Settings::Client(ClientId(0))];
+    for name in all
+        .map(|of| settings::controls(in_settings.run(Side::A), of))
+        .concat()
+        .into_iter()
+        .map(|one| one.name)
+    {
+        if setting::find(with_slider.run(Side::A), &name).is_none() {
+            continue;
+        }
+        pin(&mut with_slider, &name);
+        let (_, stops, own) = with_slider.compare.pin.stops(with_slider.run(Side::A)).expect(&name);
+        let value = stops[if own + 1 < stops.len() { own + 1 } else { own.saturating_sub(1) }];
+        release_at(&mut with_slider, value);
+        in_settings.enter(&name, &Entry::Number(value), true);
+        assert_eq!(
+            setting::find(with_slider.run(Side::A), &name).expect(&name).value(),
+            Entry::Number(value),
+            "{name}"
+        );
+        assert_eq!(design(&with_slider), design(&in_settings), "{name}");
+    }
 }
 
 #[test]

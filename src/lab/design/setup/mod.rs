@@ -1,5 +1,6 @@
 //! Configures the cluster: its settings, protocol, topology and random faults, and the sentence that describes it.
 
+pub(crate) mod change;
 pub mod controls;
 mod data_type;
 pub mod examples;
@@ -26,6 +27,7 @@ use crate::state::run::Run;
 use crate::state::run::side::{PerSide, Side};
 use crate::state::workspace::Workspace;
 use crate::units;
+use change::NewValue;
 use controls::{AppliesFrom, Control, Entry, enter};
 use random_faults::FaultForm;
 use settings::Settings;
@@ -125,6 +127,11 @@ impl Setup {
                 return;
             }
         }
+        if let Some(value) = self.value_for_whole_run(side, run, name, entry) {
+            let design = value.in_run(workspace, side);
+            workspace.edit_from_start(side, design);
+            return;
+        }
         let clients = self.clients(side, run);
         let is_known = settings::set_parameter(workspace, side, None, name, entry)
             || sharding::set(workspace, side, name, entry)
@@ -132,6 +139,17 @@ impl Setup {
         if !is_known {
             workspace.out.notify(Tone::Bad, texts::no_such_control(name));
         }
+    }
+
+    /// `None` unless the entry is a number that applies from the start, to all nodes or clients.
+    fn value_for_whole_run(&self, side: Side, run: &Run, name: &str, entry: &Entry) -> Option<NewValue> {
+        let Entry::Number(value) = *entry else { return None };
+        let control = self.control(side, run, name).filter(|control| control.takes == AppliesFrom::Start)?;
+        let is_of_one_client = self
+            .client(side)
+            .is_some_and(|client| settings::controls(run, Settings::Client(client)).contains(&control));
+        // A sweep's `zipf` also chooses the pattern of keys, so this control would disappear at 0.
+        NewValue::of(run.session.scenario(), &control, value).filter(|_| !is_of_one_client && name != "zipf")
     }
 
     pub fn toggle_fault(&mut self, fault: Fault) {

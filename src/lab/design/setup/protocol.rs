@@ -1,7 +1,7 @@
 //! Switches a run to another protocol, on the same cluster and with the same faults.
 
-use netsplit_experiments::first_leader;
 use netsplit_experiments::replication_modes::{ReplicationMode, no_replication};
+use netsplit_experiments::{design, first_leader};
 use netsplit_gradebook::assignment::Permission;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::names::Names;
@@ -52,7 +52,7 @@ pub(crate) fn choose_mode(workspace: &mut Workspace, side: Side, mode: &Replicat
 }
 
 /// Like [`choose_mode`], but it keeps the number of replicas that the user has chosen.
-pub(crate) fn choose_in_menu(workspace: &mut Workspace, side: Side, mode: &ReplicationMode) -> bool {
+pub(crate) fn choose_in_menu(workspace: &mut Workspace, side: Side, mode: &'static ReplicationMode) -> bool {
     let (mut scenario, dropped) = under_mode(workspace, side, mode, usual_conversion(workspace));
     replicas::keep_chosen(&workspace.runs[side], mode, &mut scenario);
     switch_to(workspace, side, scenario, &dropped)
@@ -102,7 +102,7 @@ pub(crate) fn under_mode(
         scenario.sites.iter_mut().for_each(|site| site.replicas = 0);
         let blocks = scenario.partitioning.iter_mut().flat_map(|chosen| &mut chosen.blocks);
         blocks.for_each(|block| block.owners.truncate(1));
-        replicas::set(&mut scenario, 1, None);
+        design::set_replicas(&mut scenario, None, 1);
     }
     // An example's description doesn't fit another mode. A description that the user wrote is kept.
     if let Some(example) = examples::origin(&scenario) {

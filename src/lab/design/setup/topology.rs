@@ -1,6 +1,6 @@
 //! Edits the topology: which nodes and sites there are, and their names. These changes apply from the start of the run.
 
-use netsplit_experiments::replication_modes;
+use netsplit_experiments::design;
 use netsplit_scenario::Scenario;
 use netsplit_sim::ids::EndpointKind;
 
@@ -16,12 +16,11 @@ pub(crate) fn change(workspace: &mut Workspace, side: Side, change: &dyn Fn(&mut
 
 /// The changed cluster keeps its replication mode, so that “every backup” includes a new node.
 pub(crate) fn changed(workspace: &Workspace, side: Side, change: &dyn Fn(&mut Scenario)) -> Scenario {
-    let mut scenario = workspace.runs[side].session.scenario().clone();
+    let run = &workspace.runs[side];
+    let mut scenario = run.session.scenario().clone();
     change(&mut scenario);
-    if let Some(mode) = replication_modes::current(&workspace.runs[side].session)
-        .filter(|_| scenario.nodes.len() != workspace.runs[side].names.nodes.len())
-    {
-        mode.apply(&mut scenario);
+    if scenario.nodes.len() != run.names.nodes.len() {
+        design::keep_mode(run.session.scenario(), run.chosen_mode, &mut scenario);
         workspace.page.undo_side_effects(&mut scenario);
     }
     scenario

@@ -108,6 +108,8 @@ pub struct Run {
     /// The user's last choices in the sentence, which later choices keep.
     pub(crate) chosen_mode: Option<&'static ReplicationMode>,
     pub(crate) chosen_replicas: Option<u16>,
+    /// The design before the latest changes of one number, so that going back to a value gives the same cluster.
+    pub(crate) origin: Option<Scenario>,
     pub selected: Option<Selected>,
     /// The write that is highlighted in the replicas and in the messages that carry it.
     pub pointed_write: Option<OpId>,
@@ -155,6 +157,7 @@ impl Run {
             earlier_script: None,
             chosen_mode: None,
             chosen_replicas: None,
+            origin: None,
             selected: None,
             pointed_write: None,
             pointed: Pointed::default(),

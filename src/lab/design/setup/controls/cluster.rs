@@ -51,22 +51,14 @@ pub fn may_wait(scenario: &Scenario, id: NodeId) -> bool {
     scenario.partitioning.is_some() && id != NodeId(0)
 }
 
-pub fn cluster(scenario: &mut Scenario, form: &mut Form<'_>) {
-    let (mut nodes, mut clients, mut keys) = (scenario.nodes.len(), scenario.clients.len(), scenario.keys);
-    let help = texts::NODES_HELP;
-    if form.setting("nodes", texts::NODES, help).number(("", 1.0, limits::NODES as f64, 1.0, 9.0), &mut nodes)
-    {
-        scenario.resize_nodes(nodes);
-    }
-    let most = limits::CLIENTS as f64;
-    let help = texts::CLIENTS_HELP;
-    if form.setting("clients", texts::CLIENTS, help).number(("", 1.0, most, 1.0, 9.0), &mut clients) {
-        scenario.resize_clients(clients);
-    }
-    let most = f64::from(limits::KEYS);
-    let help = texts::KEYS_HELP;
-    if form.setting("keys", texts::KEYS, help).number(("", 1.0, most, 1.0, 20.0), &mut keys) {
-        scenario.resize_keys(keys);
+/// The three sizes are only listed here, because [`NewValue`](crate::design::setup::change::NewValue) changes them.
+pub(crate) fn cluster(scenario: &mut Scenario, form: &mut Form<'_>) {
+    for (name, title, help, mut count, most, reach) in [
+        ("nodes", texts::NODES, texts::NODES_HELP, scenario.nodes.len(), limits::NODES, 9.0),
+        ("clients", texts::CLIENTS, texts::CLIENTS_HELP, scenario.clients.len(), limits::CLIENTS, 9.0),
+        ("keys", texts::KEYS, texts::KEYS_HELP, scenario.keys as usize, limits::KEYS as usize, 20.0),
+    ] {
+        form.setting(name, title, help).number(("", 1.0, most as f64, 1.0, reach), &mut count);
     }
     // An entry applies to all nodes; the control shows the first one's value.
     let count = if form.is_entering() { scenario.nodes.len() } else { 1 };

@@ -11,7 +11,8 @@ use netsplit_sim::protocol::{About, Parameter, Range};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;
 
-pub use cluster::{clock, cluster, link, may_wait, network, node, speed};
+pub(crate) use cluster::cluster;
+pub use cluster::{clock, link, may_wait, network, node, speed};
 pub use workload::workload;
 
 #[derive(Clone, Debug, PartialEq)]

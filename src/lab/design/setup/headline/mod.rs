@@ -10,7 +10,6 @@ pub(crate) mod texts;
 
 use netsplit_experiments::replication_modes::{self, ReplicationMode};
 use netsplit_gradebook::assignment::Permission;
-use netsplit_scenario::Scenario;
 use netsplit_sim::time::Span;
 
 use crate::state::examples;
@@ -171,15 +170,6 @@ fn mode_of(run: &Run) -> Option<&'static ReplicationMode> {
     chosen.or_else(|| replication_modes::current(&run.session))
 }
 
-/// Keeps the replication phrase true of a changed cluster: “every backup” and “a majority” depend on its size.
-fn keep_mode(run: &Run, scenario: &mut Scenario) {
-    if let Some(mode) = mode_of(run) {
-        mode.apply(scenario);
-        // A single node has no backup to wait for.
-        scenario.clamp_counts();
-    }
-}
-
 /// The menu of the sentence that is open, if any.
 #[derive(Default)]
 pub struct Headline {
@@ -223,7 +213,10 @@ pub(crate) fn choose(
     let choice = choices(&workspace.runs[side], word).into_iter().find(|one| one.id == id)?;
     match choice.change {
         Change::Replicas(count) => workspace.runs[side].chosen_replicas = Some(count),
-        Change::Replication(mode) => workspace.runs[side].chosen_mode = Some(mode),
+        Change::Replication(mode) => {
+            // With a single node, another mode may change no setting, but the earlier design has the old mode.
+            (workspace.runs[side].chosen_mode, workspace.runs[side].origin) = (Some(mode), None);
+        }
         _ => {}
     }
     if choice.is_chosen {

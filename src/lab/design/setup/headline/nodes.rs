@@ -1,12 +1,12 @@
 //! The sentence's first phrase: how many nodes are in the cluster.
 
+use netsplit_experiments::design;
 use netsplit_scenario::Scenario;
-use netsplit_scenario::model::{Lock, StepAction};
-use netsplit_sim::action::{Action, Reshape};
+use netsplit_scenario::model::Lock;
 use netsplit_sim::frame::Status;
-use netsplit_sim::ids::{NodeId, SiteId};
 
-use super::{Change, Choice, keep_mode, texts};
+use super::{Change, Choice, texts};
+use crate::design::setup::change;
 use crate::state::run::Run;
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
@@ -61,17 +61,16 @@ pub(super) fn choices(run: &Run) -> Vec<Choice> {
 
 /// Replays the run with this many nodes from its start.
 pub(crate) fn resize_cluster(workspace: &mut Workspace, side: Side, count: usize) {
-    let mut scenario = workspace.runs[side].session.scenario().clone();
-    resize(&workspace.runs[side], &mut scenario, count);
-    workspace.page.undo_side_effects(&mut scenario);
+    let now = workspace.runs[side].session.scenario().nodes.len();
+    let scenario = change::changed(workspace, side, now as f64, count as f64, &|scenario, chosen, count| {
+        design::resize(scenario, chosen, count as usize);
+    });
     workspace.edit_from_start(side, scenario);
 }
 
 /// `scenario` is the run's, or a variant with the same replication mode.
 pub(crate) fn resize(run: &Run, scenario: &mut Scenario, count: usize) {
-    forget_membership_changes(scenario);
-    scenario.spread_nodes(count);
-    keep_mode(run, scenario);
+    design::resize(scenario, run.chosen_mode, count);
 }
 
 /// Turns a single node into three, because the sentence would otherwise say “no replication” under every mode.
@@ -82,21 +81,4 @@ pub(crate) fn grow_for_replication(workspace: &mut Workspace, side: Side) {
         workspace.begin_undo_group();
         resize_cluster(workspace, side, 3);
     }
-}
-
-/// Removes joins and leaves, and the nodes and sites that were added for a join.
-fn forget_membership_changes(scenario: &mut Scenario) {
-    scenario.script.retain(|step| {
-        !matches!(
-            step.action,
-            StepAction::Do(Action::Reshape(Reshape::Join(_) | Reshape::Leave(_) | Reshape::Remove(_)))
-        )
-    });
-    while scenario.nodes.last().is_some_and(|node| node.spare) {
-        let last = scenario.nodes.len() - 1;
-        // Moving the node away removes its site, if nothing else is there.
-        scenario.relocate(NodeId(last as u16).into(), SiteId(0));
-        scenario.resize_nodes(last);
-    }
-    scenario.nodes.iter_mut().for_each(|node| node.spare = false);
 }

@@ -7,7 +7,7 @@ use netsplit_scenario::model::{Lock, Partitioning};
 use netsplit_sim::ids::SiteId;
 use netsplit_sim::setup::Failover;
 
-use super::{Change, Choice, keep_mode, listed, texts};
+use super::{Change, Choice, listed, mode_of, texts};
 use crate::design::setup::data_type::fit_updates;
 use crate::design::setup::timeouts::{self, Timeouts};
 use crate::state::run::Run;
@@ -157,7 +157,7 @@ pub(super) fn move_to(workspace: &mut Workspace, side: Side, cities: &[&str]) {
         fit_updates(&mut new, &(built.entry.calls)(&built.configuration));
     }
     new.clamp_counts();
-    keep_mode(&workspace.runs[side], &mut new);
+    mode_of(&workspace.runs[side]).inspect(|mode| mode.apply(&mut new));
     templates::fit_to_distances(&mut new);
     let old_timeouts = Timeouts::of(&workspace.runs[side].session);
     let watched = workspace.chosen_key();

@@ -1,11 +1,11 @@
 //! The phrase that follows a sharding scheme: how many replicas each key has.
 
+use netsplit_experiments::design;
 use netsplit_experiments::replication_modes::{self, ReplicationMode, initial_nodes};
 use netsplit_scenario::Scenario;
-use netsplit_scenario::model::ParameterValue;
 
-use super::{Change, Choice, mode_of, texts};
-use crate::design::setup::protocol;
+use super::{Change, Choice, texts};
+use crate::design::setup::{change, protocol};
 use crate::state::run::Run;
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
@@ -58,27 +58,22 @@ pub(super) fn choices(run: &Run) -> Vec<Choice> {
     (1..=initial_nodes(run.session.scenario())).zip(COUNTS).map(choice).collect()
 }
 
-pub(crate) fn set(scenario: &mut Scenario, count: u16, mode: Option<&ReplicationMode>) {
-    if let Some(chosen) = &mut scenario.partitioning {
-        chosen.parameters.insert("replicas".to_owned(), ParameterValue::Count(count.into()));
-        mode.inspect(|mode| mode.apply(scenario));
-        scenario.clamp_counts();
-    }
-}
-
 /// Replays the run with this many replicas of each key.
 pub(super) fn choose(workspace: &mut Workspace, side: Side, count: u16) {
-    let run = &workspace.runs[side];
-    let (mut scenario, mut mode) = (run.session.scenario().clone(), mode_of(run));
-    if count > 1 && protocol::is_single_copy(&scenario) {
-        // That protocol would ignore the other replicas.
-        mode = replication_modes::offered(&scenario).first().copied();
-        if let Some(mode) = mode {
-            scenario = protocol::under_mode(workspace, side, mode, protocol::usual_conversion(workspace)).0;
-        }
-    }
-    set(&mut scenario, count, mode);
-    workspace.page.undo_side_effects(&mut scenario);
+    let old = workspace.runs[side].session.scenario();
+    // A single copy's protocol would ignore the other replicas.
+    let needs_mode = count > 1 && protocol::is_single_copy(old);
+    let scenario = if let Some(&mode) = replication_modes::offered(old).first().filter(|_| needs_mode) {
+        let (mut scenario, _) =
+            protocol::under_mode(workspace, side, mode, protocol::usual_conversion(workspace));
+        design::set_replicas(&mut scenario, Some(mode), count);
+        workspace.page.undo_side_effects(&mut scenario);
+        scenario
+    } else {
+        change::changed(workspace, side, old.group_size().into(), count.into(), &|scenario, chosen, count| {
+            design::set_replicas(scenario, chosen, count as u16);
+        })
+    };
     if workspace.edit_from_start(side, scenario) {
         workspace.example = None;
     }
@@ -86,9 +81,9 @@ pub(super) fn choose(workspace: &mut Workspace, side: Side, count: u16) {
 
 /// A mode raises the replicas to the number that it usually needs, unless the user has chosen theirs. One replica would
 /// leave the mode nothing to do.
-pub(crate) fn keep_chosen(run: &Run, mode: &ReplicationMode, scenario: &mut Scenario) {
+pub(crate) fn keep_chosen(run: &Run, mode: &'static ReplicationMode, scenario: &mut Scenario) {
     let chosen = run.chosen_replicas.filter(|count| *count > 1 && *count == run.session.group_size());
     if let Some(count) = chosen.filter(|_| !protocol::is_single_copy(scenario)) {
-        set(scenario, count, Some(mode));
+        design::set_replicas(scenario, Some(mode), count);
     }
 }

@@ -1,13 +1,13 @@
 //! The sentence's fourth phrase: how keys are spread over the nodes.
 
-use netsplit_experiments::replication_modes;
+use netsplit_experiments::{design, replication_modes};
 use netsplit_protocols::partitioning;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::ParameterValue;
 use netsplit_shards::load::capacity;
 use netsplit_shards::moves::VIRTUAL_NODES;
 
-use super::{Change, Choice, keep_mode, mode_of, nodes, texts};
+use super::{Change, Choice, mode_of, nodes, texts};
 use crate::design::setup::rising_keys::fit_ranges_to_rising_keys;
 use crate::design::setup::sharding::change_scheme;
 use crate::state::run::Run;
@@ -110,6 +110,7 @@ pub(crate) fn replay(workspace: &mut Workspace, side: Side, scenario: Scenario) 
 pub(crate) fn shard(workspace: &Workspace, side: Side, scenario: &mut Scenario, scheme: Option<&str>) {
     let (run, was_sharded) = (&workspace.runs[side], scenario.partitioning.is_some());
     let is_free = workspace.page.assignment().is_none() && run.locks().is_empty();
+    let old = scenario.clone();
     change_scheme(scenario, scheme.and_then(partitioning::find));
     if !was_sharded {
         forget_protocol_placement(scenario, scheme.is_none());
@@ -139,7 +140,7 @@ pub(crate) fn shard(workspace: &Workspace, side: Side, scenario: &mut Scenario, 
         fit_ranges_to_rising_keys(scenario);
     }
     scenario.clamp_counts();
-    keep_mode(run, scenario);
+    design::keep_mode(&old, run.chosen_mode, scenario);
 }
 
 /// Some protocols can keep each key on only a few nodes by themselves. Both a sharding scheme and “no sharding” replace that.

@@ -1,6 +1,7 @@
 //! The sentence is true of any settings, and each menu entry leads to what it says.
 
 use netsplit_protocols::partitioning;
+use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::cities::City;
 use netsplit_scenario::model::{Lock, ParameterValue, Partitioning};
