@@ -5,7 +5,7 @@ use netsplit_lab::state::workspace::locks::{Lock, REASON};
 use netsplit_lab::teach::assignments::refusals;
 use netsplit_sim::action::Action;
 
-use crate::design::setup::controls::control_row;
+use crate::design::setup::controls::menu_row;
 use crate::state::widgets::menu_buttons::{choices, single};
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::texts::FIXED_BY_ASSIGNMENT;
@@ -55,7 +55,7 @@ pub(crate) fn group(lab: &Lab, group: Menu, of: Target, handle: &Handle) -> Html
                 if !now.is_empty() { <span class="now">{ now }</span> }
             </summary>
             if !items.is_empty() { <div class="items">{ for items.into_iter().map(|one| item(lab, one, handle)) }</div> }
-            { for fields.into_iter().filter(|_| !locked && !is_forbidden).map(|control| control_row(control, Some(of), false, handle)) }
+            { for fields.into_iter().filter(|_| !locked && !is_forbidden).map(|control| menu_row(control, of, handle)) }
         </details>
     }
 }

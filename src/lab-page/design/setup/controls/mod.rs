@@ -18,7 +18,7 @@ use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::{all_or_one, options_with_more};
 use crate::state::widgets::terms::word;
 
-pub(crate) use row::control_row;
+pub(crate) use row::menu_row;
 
 pub(crate) const PANEL: PanelView = PanelView::new::<SettingsPanel>(Panel::SETUP, texts::SETTINGS_TAB);
 
@@ -185,7 +185,7 @@ fn row(lab: &Lab, mut control: Control, handle: &Handle) -> Html {
         *value = *draft;
     }
     let button = pin::button(lab, &control.name, handle);
-    row::row_with_button(control, None, lab.shown_run().session.now() != Time::ZERO, button, handle)
+    row::settings_row(control, lab.shown_run().session.now() != Time::ZERO, button, handle)
 }
 
 fn why(lab: &Lab, lock: Lock) -> Html {

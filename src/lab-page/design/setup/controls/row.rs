@@ -10,18 +10,40 @@ use crate::state::widgets::fields::typed;
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::options;
 
-/// `of`: a node or a link; `None` for the whole run.
-pub(crate) fn control_row(control: Control, of: Option<Target>, says_replay: bool, handle: &Handle) -> Html {
-    row_with_button(control, of, says_replay, Html::default(), handle)
+/// A row in the menu of a node or a link. The first screen reaches it, so it shares only the markup with [`settings_row`].
+pub(crate) fn menu_row(control: Control, target: Target, handle: &Handle) -> Html {
+    let (handle, name) = (handle.to(To::Each), control.name.clone());
+    // A choice can ask for the controller, and a node's menu opens before the controller's module has arrived.
+    let is_choice = matches!(control.field, Field::Choice { .. });
+    let handle = if is_choice { handle.needing(Needs::ALL_PROTOCOLS) } else { handle };
+    let entered = Callback::from(move |(entry, done): (Entry, bool)| {
+        let name = name.clone();
+        if done {
+            handle.act(move |lab, side| lab.enter_in_menu(side, target, &name, &entry));
+        }
+    });
+    row(control, Some(target), false, Html::default(), entered)
 }
 
 /// The button goes beside a number's field.
-pub(super) fn row_with_button(
+pub(super) fn settings_row(control: Control, says_replay: bool, button: Html, handle: &Handle) -> Html {
+    let name = control.name.clone();
+    // Both runs of a comparison need the same seed, or chance could explain every difference.
+    let handle = handle.to(if name == "seed" { To::Each } else { To::Chosen });
+    let entered = Callback::from(move |(entry, done): (Entry, bool)| {
+        let name = name.clone();
+        handle.act(move |lab, side| lab.enter_setting(side, &name, &entry, done));
+    });
+    row(control, None, says_replay, button, entered)
+}
+
+/// `of` is a node or a link, or `None` for the whole run. `entered` also gets whether a drag has ended.
+fn row(
     control: Control,
     of: Option<Target>,
     says_replay: bool,
     button: Html,
-    handle: &Handle,
+    entered: Callback<(Entry, bool)>,
 ) -> Html {
     let Control { name, title, help, field, takes } = &control;
     let id = match of {
@@ -29,24 +51,6 @@ pub(super) fn row_with_button(
         None => format!("control-{name}"),
     };
     let help_id = format!("{id}-help");
-    let entered = {
-        // Both runs of a comparison need the same seed, or chance could explain every difference.
-        let handle = handle.to(if of.is_some() || name == "seed" { To::Each } else { To::Chosen });
-        // A choice can ask for the controller, and a node's menu opens before the controller's module has arrived.
-        let is_choice = matches!(field, Field::Choice { .. });
-        let handle = if is_choice && of.is_some() { handle.needing(Needs::ALL_PROTOCOLS) } else { handle };
-        let name = name.clone();
-        Callback::from(move |(entry, done): (Entry, bool)| {
-            let name = name.clone();
-            match of {
-                None => handle.act(move |lab, side| lab.enter_setting(side, &name, &entry, done)),
-                Some(target) if done => {
-                    handle.act(move |lab, side| lab.enter_in_menu(side, target, &name, &entry));
-                }
-                Some(_) => {}
-            }
-        })
-    };
     let own = of.is_some().then(|| name.clone());
     let data = of.is_none().then(|| name.clone());
     let replays = says_replay && *takes == AppliesFrom::Start;
