@@ -3,6 +3,5 @@
 pub(crate) mod load;
 pub(crate) mod membership;
 pub(crate) mod ring;
-pub(crate) mod script;
 pub(crate) mod setup;
 pub(crate) mod sharding;

@@ -3,3 +3,4 @@
 pub(crate) mod charts;
 pub(crate) mod menu_items;
 pub(crate) mod views;
+pub(crate) mod script;

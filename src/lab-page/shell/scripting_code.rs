@@ -8,7 +8,7 @@ use netsplit_browser::download;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 
-use crate::design::script::{error, source};
+use crate::inspect::script::{error, source};
 use crate::state::browser::platform::file_address;
 use crate::state::widgets::lazy::{SCRIPTING, ScriptingCode};
 use crate::state::widgets::panel::view;

@@ -151,7 +151,7 @@ const PARTS: &[(&str, Draw)] = &[
     ("beside", |handle| html! { <SideColumn handle={handle.clone()} /> }),
     ("caption", |handle| html! { <Caption handle={handle.clone()} /> }),
     ("status", |handle| html! { <super::column::ResultColumn handle={handle.to(To::A)} /> }),
-    ("script-error", crate::design::script::error::cards),
+    ("script-error", crate::inspect::script::error::cards),
     ("why", |handle| crate::explain::stepper::frame(&handle.read(), &handle.to(To::A))),
     ("controls", |handle| html! { <crate::design::load::ControlRow handle={handle.to(To::A)} /> }),
     ("meters", |handle| {
