@@ -2,5 +2,5 @@
 
 pub(crate) mod charts;
 pub(crate) mod menu_items;
-pub(crate) mod views;
 pub(crate) mod script;
+pub(crate) mod views;

@@ -15,7 +15,7 @@ use crate::map::canvas::Painter;
 use crate::map::menu::MenuView;
 use crate::state::browser::diagram_input::{Watch, watch};
 use crate::state::browser::platform;
-use crate::state::widgets::lazy::SHARDING;
+use crate::state::widgets::lazy::{self, SHARDING};
 use crate::state::widgets::prelude::*;
 
 /// With more messages in flight, the labels of nodes and clients change on nearly every frame.
@@ -98,7 +98,7 @@ impl MapHost {
         html! {
             <MapView picture={picture.clone()} handle={handle.clone()} prefix={self.prefix} title={title.cloned().unwrap_or_default()}
                 canvas={self.canvas.clone()} ground={self.element.clone()} band={SHARDING.get().map(|code| (code.band)(&handle)).unwrap_or_default()}>
-                { crate::explain::follow::map_layer(&handle) }
+                { for lazy::here().filter(|_| handle.read().explain.follow.is_open()).map(|tools| (tools.follow_arrows)(&handle)) }
                 if let Some(carried) = &self.carried {
                     <svg class="layer carried" viewBox={format!("0 0 {:.0} {:.0}", picture.size.width, picture.size.height)} aria-hidden="true">
                         { carried.clone() }</svg>

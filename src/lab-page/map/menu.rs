@@ -17,7 +17,6 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use super::texts;
-use crate::explain::follow::texts as follow_texts;
 use crate::inspect::menu_items::{group, item};
 use crate::state::browser::platform::{element_id, map_scale};
 use crate::state::widgets::buttons::Press;
@@ -178,13 +177,7 @@ fn follow_item(lab: &Lab, target: Target, handle: &Handle) -> Option<Html> {
     let Target::Endpoint(endpoint) = target else { return None };
     let client = endpoint.client().filter(|_| lab.workspace.can_follow_requests())?;
     let latest = handle.press(move |lab, _| lab.follow_request(Choice::Latest(client)));
-    Some(single(
-        "follow",
-        follow_texts::FOLLOW.to_owned(),
-        follow_texts::FOLLOW_HINT.to_owned(),
-        false,
-        latest,
-    ))
+    Some(single("follow", texts::FOLLOW.to_owned(), texts::FOLLOW_HINT.to_owned(), false, latest))
 }
 
 fn coordinate(lab: &Lab, endpoint: Endpoint, south: bool, handle: &Handle) -> Html {

@@ -5,6 +5,8 @@ use netsplit_texts::texts;
 pub(crate) use crate::state::widgets::texts::{ZOOM_IN_WITH_KEY, ZOOM_OUT_WITH_KEY};
 
 texts! {
+    FOLLOW = "Follow a request";
+    FOLLOW_HINT = "see where the latest one spent its time";
     A_MAJORITY = "a majority";
     needs(votes) = "needs {votes}";
     MS = "ms";

@@ -5,6 +5,7 @@ use netsplit_lab::results::status::result::{Headline, Hold};
 use netsplit_lab::results::status::{Status, Tone};
 use netsplit_lab::state::page::emphasis::{plain, split_lead};
 
+use crate::explain::watch;
 use crate::results::meters::list;
 use crate::results::status::{self, marked, texts, use_repairs, use_speech};
 use crate::state::widgets::lazy::{self, SHARDING};
@@ -41,7 +42,7 @@ pub(super) fn ResultColumn(HandleProps { handle }: &HandleProps) -> Html {
     });
     let tone = headline.as_ref().map_or(Tone::Plain, |headline| headline.status.tone);
     let has_meters = handle.read().shows_meters() && !has_table(&handle.read());
-    let meters = has_meters.then(|| list::in_column(handle, tone));
+    let meters = has_meters.then(|| list::in_column(handle, tone, watch::picture));
     let moved_keys = SHARDING.get().filter(|_| headline.is_some()).map(|code| (code.move_meters)(handle));
     let lab = &mut *handle.write();
     let mut words = String::new();

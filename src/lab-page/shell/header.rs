@@ -39,7 +39,7 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
                 <button type="button" data-control="more" popovertarget="more" onclick={handle.press(|_, _| _ = lazy::wanted())}>{ texts::MORE }</button>
                 <div class="menu-more" id="more" popover="auto">
                     { for reset.map(|onclick| phone_item("more-reset", texts::RESET, onclick)) }
-                    if lab.page().has_tools() { { crate::design::load::menu_items(lab, handle) } }
+                    if lab.page().has_tools() { { super::control_row::menu_items(lab, handle) } }
                     <button type="button" class="share-button" data-control="present" popovertarget="more" popovertargetaction="hide"
                         aria-expanded={presents.to_string()} onclick={handle.press(|lab, _| lab.teach.present.toggle_preparing())}>
                         { texts::PRESENT }{ icon(Icon::PRESENT) }

@@ -11,6 +11,7 @@ pub(crate) mod texts;
 
 pub(crate) mod caption;
 mod column;
+mod control_row;
 pub(crate) mod header;
 pub(crate) mod menus;
 pub(crate) mod modules;
@@ -39,7 +40,6 @@ use netsplit_scenario::Session;
 use netsplit_sim::frame::Status;
 use web_sys::Element;
 
-use crate::design::load::ControlRow;
 use crate::design::setup::flaw;
 use crate::design::setup::headline::Headline;
 use crate::explain::follow;
@@ -50,6 +50,7 @@ use crate::map::host::MapHost;
 use crate::shell::announcer::LiveRegion;
 use crate::shell::arrival::Arrival;
 use crate::shell::caption::Caption;
+use crate::shell::control_row::ControlRow;
 use crate::shell::dialogs::Notices;
 use crate::shell::frame_rate::FrameRate;
 use crate::shell::header::Header;

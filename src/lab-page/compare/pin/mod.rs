@@ -1,9 +1,8 @@
-//! The pinned setting's slider below the map, and the button in Settings that pins it.
+//! The pinned setting's slider below the map.
 
 mod texts;
 
 use netsplit_lab::compare::pin::Slider;
-use web_sys::Element;
 
 use crate::state::widgets::fields::typed;
 use crate::state::widgets::prelude::*;
@@ -33,25 +32,4 @@ pub(crate) fn slider(handle: &Handle) -> Html {
             }
         </>
     }
-}
-
-/// Empty unless this is the setting that was last changed or focused.
-pub(crate) fn button(lab: &Lab, name: &str, handle: &Handle) -> Html {
-    html! {
-        if lab.compare.pin.is_offered(&lab.workspace, name) {
-            <button type="button" class="pill pin" data-control="pin" title={texts::PIN_HELP}
-                onclick={handle.press(|lab, _| lab.compare.pin.pin(&mut lab.workspace))}>{ texts::PIN }</button>
-        }
-    }
-}
-
-/// Moves the button to the setting in whose row an event happened.
-pub(crate) fn touch<E: AsRef<Event> + 'static>(handle: &Handle) -> Callback<E> {
-    handle.listen(|handle, event: E| {
-        let row = event.as_ref().target_dyn_into::<Element>().and_then(|on| on.closest(".control").ok()?);
-        let name = row.and_then(|row| row.query_selector("input").ok()??.get_attribute("data-control"));
-        if let Some(name) = name {
-            handle.act(move |lab, side| lab.compare.pin.touch(&lab.workspace.runs[side], &name));
-        }
-    })
 }

@@ -1,68 +1,15 @@
-//! The row of controls below the map: the load and the choice of keys, or else the pinned setting; “Watch one key” and Add.
+//! The controls of the load: its slider and the choice of keys.
 
 #[cfg(test)]
 mod tests;
-mod texts;
+pub(crate) mod texts;
 
 use crate::state::widgets::texts::FIXED_BY_ASSIGNMENT;
 use netsplit_lab::design::load::{self, Slider, keys};
-use netsplit_lab::design::sharding::actions::can_change_membership;
 use netsplit_lab::state::workspace::locks::{Lock, REASON};
 
-use crate::design::membership;
-use crate::state::widgets::buttons::phone_item;
-use crate::state::widgets::lazy::{self, SHARDING};
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::options;
-
-/// In a comparison the controls change both runs.
-#[component]
-pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
-    let is_pinned = handle.look(|lab, _| lab.compare.pin.is_shown(&lab.workspace));
-    let (is_open, can_toggle, has_shards, can_add) = handle.look(|lab, _| {
-        let workspace = &lab.workspace;
-        let has_shards = workspace.runs.sides().iter().any(|side| can_change_membership(workspace, *side));
-        // The watched key's bar has the button then.
-        let can_add = membership::can_add(lab) && !workspace.is_watching();
-        (workspace.shows_load() && !is_pinned, load::can_toggle(workspace, is_pinned), has_shards, can_add)
-    });
-    let can_watch = crate::explain::watch::can_start(&handle.read());
-    let class = classes!(
-        "control-row",
-        is_open.then_some("open"),
-        is_pinned.then_some("pinned"),
-        (!is_open && !is_pinned && !has_shards).then_some("alone")
-    );
-    html! {
-        <>
-        <div {class} role="group" aria-label={texts::CONTROLS} hidden={!(is_open || is_pinned || can_toggle || can_add || can_watch)}>
-            if can_toggle {
-                <button type="button" class="text map-link load-name" data-control="load" aria-expanded={is_open.to_string()}
-                    title={if is_open { texts::HIDE } else { texts::SHOW }} onclick={handle.press(|lab, _| load::toggle(&mut lab.workspace))}>
-                    { if is_open { texts::LOAD } else { texts::CHANGE_THE_LOAD } }
-                </button>
-            } else if is_open { <span class="load-name">{ texts::LOAD }</span> }
-            { for is_open.then(lazy::wanted).flatten().map(|tools| (tools.load_controls)(handle)) }
-            { for lazy::here().filter(|_| is_pinned).map(|tools| (tools.pinned_slider)(handle)) }
-            <div class="row-buttons">{ for can_watch.then(|| crate::explain::watch::start_button(handle)) }{ for SHARDING.get().map(|code| (code.row_buttons)(handle)) }{ for can_add.then(|| membership::button(handle)) }</div>
-        </div>
-        { for membership::bar(handle) }
-        </>
-    }
-}
-
-/// A phone has no room for these links on the map, so its More menu has them.
-pub(crate) fn menu_items(lab: &Lab, handle: &Handle) -> Html {
-    let add = handle.press(|lab, _| lab.design.add_bar.toggle());
-    html! {
-        <>
-            if membership::can_add(lab) { { phone_item("more-add", texts::ADD, add) } }
-            if load::can_toggle(&lab.workspace, lab.has_pin()) && !lab.workspace.shows_load() {
-                { phone_item("more-load", texts::CHANGE_THE_LOAD, handle.press(|lab, _| load::toggle(&mut lab.workspace))) }
-            }
-        </>
-    }
-}
 
 /// The slider and the choice of keys, or the rate and the reason why it is locked.
 pub(crate) fn controls(handle: &Handle) -> Html {

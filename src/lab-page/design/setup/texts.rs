@@ -6,6 +6,8 @@ use crate::state::widgets::panel::PanelTexts;
 pub(crate) use crate::state::widgets::texts::KINDS;
 
 texts! {
+    PIN = "Pin below map";
+    PIN_HELP = "Puts a slider for this setting below the map. Links, embeds and slides of this run get the slider too.";
     CHANGES_AT_START = "The run hasn’t started, so changes apply from the beginning.";
     CHANGES_NOW = "Changes take effect now. Settings with ↺ replay the run from the start.";
     HIDE_EXPLANATIONS = "Hide explanations";

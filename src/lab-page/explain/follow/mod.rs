@@ -44,8 +44,3 @@ pub(crate) fn waterfall_frame(handle: &Handle) -> Html {
         </section>
     }
 }
-
-pub(crate) fn map_layer(handle: &Handle) -> Html {
-    let tools = lazy::here().filter(|_| handle.read().explain.follow.is_open());
-    tools.map(|tools| (tools.follow_arrows)(handle)).unwrap_or_default()
-}

@@ -2,9 +2,9 @@
 
 use netsplit_texts::texts;
 
+pub(crate) use crate::map::texts::FOLLOW;
+
 texts! {
-    FOLLOW = "Follow a request";
-    FOLLOW_HINT = "see where the latest one spent its time";
     FOLLOW_SAYS = "See a request go from its key to its shard and replicas. Select a key or a shard to choose which.";
     NEXT = "Next request";
     DONE = "Done";

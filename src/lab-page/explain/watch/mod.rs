@@ -23,6 +23,16 @@ pub(crate) fn start_button(handle: &Handle) -> Html {
     }
 }
 
+/// The watched key's values, which take the room of the meters.
+pub(crate) fn picture(handle: &Handle) -> Html {
+    let picture = handle.look(|lab, _| {
+        let run = &lab.workspace.runs[Side::A];
+        let merge = lab.explain.watch.merge_table(run).map(|table| merge::view(&table));
+        merge.or_else(|| lab.explain.watch.strip(run).map(|strip| strip::view(&strip)))
+    });
+    picture.unwrap_or_default()
+}
+
 #[component]
 pub(crate) fn WatchBar(HandleProps { handle }: &HandleProps) -> Html {
     let lab = handle.read();

@@ -7,9 +7,9 @@ use netsplit_lab::results::status::Tone;
 use netsplit_lab::state::page::route::{Embedded, Route};
 
 use super::{Form, flag, meter, play_offer, texts};
-use crate::explain::watch;
 use crate::state::widgets::icons::{Icon, icon};
 use crate::state::widgets::lazy::SHARDING;
+use crate::state::widgets::panel::View;
 use crate::state::widgets::prelude::*;
 
 /// Which meters are open.
@@ -21,8 +21,8 @@ pub(crate) enum Open {
     None,
 }
 
-/// The meters in the result column. `tone` is the headline's.
-pub(crate) fn in_column(handle: &Handle, tone: Tone) -> Html {
+/// The meters in the result column. `tone` is the headline's, and `key_picture` draws a watched key.
+pub(crate) fn in_column(handle: &Handle, tone: Tone, key_picture: View) -> Html {
     let view = handle.write().meters_view();
     let open = {
         let lab = handle.read();
@@ -34,7 +34,7 @@ pub(crate) fn in_column(handle: &Handle, tone: Tone) -> Html {
             _ if lab.teach.present.is_on() && lab.teach.present.has_bet() => Open::None,
             _ if lab.workspace.is_watching() && !lab.is_comparing() && view.throughput.is_none() => {
                 drop(lab);
-                return below_watched_key(view, handle);
+                return below_watched_key(view, key_picture(handle), handle);
             }
             _ if has_room && (lab.is_comparing() || lab.page().route.is_embed()) => Open::All,
             _ => Open::ForHeadline(tone),
@@ -44,18 +44,13 @@ pub(crate) fn in_column(handle: &Handle, tone: Tone) -> Html {
 }
 
 /// While a key is watched, its picture takes the room of the meters, which are folded away.
-fn below_watched_key(view: MetersView, handle: &Handle) -> Html {
-    let picture = handle.look(|lab, _| {
-        let run = &lab.workspace.runs[Side::A];
-        let merge = lab.explain.watch.merge_table(run).map(|table| watch::merge::view(&table));
-        merge.or_else(|| lab.explain.watch.strip(run).map(|strip| watch::strip::view(&strip)))
-    });
+fn below_watched_key(view: MetersView, picture: Html, handle: &Handle) -> Html {
     let counts: Html =
         view.counts.iter().map(|count| html! { <>{ " " }<b>{ count.text.clone() }</b></> }).collect();
     let spoken = spoken(&view.spoken);
     html! {
         <section class="with-values" aria-label={texts::METERS}>
-            <div class="key-values">{ for picture }</div>
+            <div class="key-values">{ picture }</div>
             <details data-control="all-keys">
                 <summary>{ texts::ALL_KEYS }{ counts }</summary>
                 <div class="meter-list lines">{ meters(MetersView { offers_play: false, ..view }, Open::None, handle) }</div>

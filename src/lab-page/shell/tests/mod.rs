@@ -153,7 +153,7 @@ const PARTS: &[(&str, Draw)] = &[
     ("status", |handle| html! { <super::column::ResultColumn handle={handle.to(To::A)} /> }),
     ("script-error", crate::inspect::script::error::cards),
     ("why", |handle| crate::explain::stepper::frame(&handle.read(), &handle.to(To::A))),
-    ("controls", |handle| html! { <crate::design::load::ControlRow handle={handle.to(To::A)} /> }),
+    ("controls", |handle| html! { <super::control_row::ControlRow handle={handle.to(To::A)} /> }),
     ("meters", |handle| {
         let view = handle.write().meters_view();
         crate::results::meters::list::draw(view, crate::results::meters::list::Open::All, &handle.to(To::A))

@@ -1,6 +1,7 @@
 //! The Settings panel: all of the run's settings, and its scripted changes. Nothing here is specific to a protocol.
 
 mod faults;
+mod pin;
 mod row;
 
 use netsplit_gradebook::assignment::Permission;
@@ -12,7 +13,6 @@ use netsplit_lab::design::setup::settings::{self, Settings};
 use netsplit_lab::state::workspace::locks::{Lock, REASON};
 
 use super::texts;
-use crate::compare::pin;
 use crate::state::widgets::buttons::moment;
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::{all_or_one, options_with_more};

@@ -3,8 +3,8 @@
 use netsplit_shards::load::bottleneck::{Bottleneck, Cause};
 
 use super::texts;
-use crate::{describe, units};
 use crate::state::run::Run;
+use crate::{describe, units};
 
 pub(crate) struct Overload<'a> {
     pub(crate) bottleneck: &'a Bottleneck,
