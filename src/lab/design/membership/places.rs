@@ -10,6 +10,8 @@ use netsplit_sim::sites::Coordinates;
 
 use super::{Newcomer, texts};
 use crate::design::setup::headline::placement::next_city;
+use crate::design::setup::relocation::new_site_at;
+use crate::design::setup::relocation::vacant_site_at;
 use crate::state::run::Run;
 use crate::state::run::projection::unproject;
 
@@ -46,8 +48,8 @@ impl Place {
             Self::Land(place) => *place,
             _ => return Some(first),
         };
-        run.vacant_site_at(place).or_else(|| {
-            scenario.sites.push(run.new_site_at(place));
+        vacant_site_at(run, place).or_else(|| {
+            scenario.sites.push(new_site_at(run, place));
             Some(SiteId(scenario.sites.len() as u16 - 1))
         })
     }

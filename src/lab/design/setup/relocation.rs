@@ -6,6 +6,7 @@ use netsplit_scenario::model::Lock;
 use netsplit_scenario::model::cities::City;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, SiteId};
+use netsplit_sim::sites::Site;
 use netsplit_sim::sites::{Coordinates, SiteAction};
 use netsplit_sim::time::Time;
 
@@ -14,6 +15,7 @@ use crate::state::page::outbox::Tone;
 use crate::state::run::Run;
 use crate::state::run::selection::Target;
 use crate::state::run::side::Side;
+use crate::state::run::sites::SAME_CITY_KM;
 use crate::state::workspace::Workspace;
 
 /// Moves a node, a client or a site to a site or a city, given by its name.
@@ -54,10 +56,10 @@ pub(crate) fn to_site(workspace: &mut Workspace, side: Side, endpoint: Endpoint,
 /// Moves an endpoint to a place where the map shows no site.
 pub(crate) fn to_place(workspace: &mut Workspace, side: Side, endpoint: Endpoint, place: Coordinates) {
     let run = &workspace.runs[side];
-    if let Some(site) = run.vacant_site_at(place) {
+    if let Some(site) = vacant_site_at(run, place) {
         return to_site(workspace, side, endpoint, site);
     }
-    let site = run.new_site_at(place);
+    let site = new_site_at(run, place);
     if reconfigures(run, endpoint) {
         topology::change(workspace, side, &|scenario| {
             scenario.sites.push(site.clone());
@@ -98,4 +100,21 @@ fn explain_replicas(workspace: &mut Workspace, side: Side, endpoint: Endpoint) {
         let text = texts::still_counts_for(run.names.endpoint(endpoint), run.names.site(first));
         workspace.out.notify(Tone::Plain, text);
     }
+}
+
+/// An empty site in the same city as this place. Reusing it keeps empty sites from accumulating in the scenario.
+pub(crate) fn vacant_site_at(run: &Run, place: Coordinates) -> Option<SiteId> {
+    run.session.scenario().site_ids().find(|site| {
+        let at = run.frame.sites[site.index()];
+        !run.is_occupied(*site)
+            && at.distance_km(place) < SAME_CITY_KM
+            && City::nearest(at) == City::nearest(place)
+    })
+}
+
+/// A site for this place, with a name that neither the scenario nor the map uses.
+pub(crate) fn new_site_at(run: &Run, place: Coordinates) -> Site {
+    let mut taken = run.session.scenario().clone();
+    taken.sites.extend(run.names.sites.iter().map(|name| Site { name: name.clone(), place, replicas: 0 }));
+    taken.site_at(place)
 }

@@ -13,6 +13,7 @@ use netsplit_sim::setup::KeyPick;
 
 use super::actions::Sharding;
 use super::texts;
+use crate::design::sharding::ring::hot_key;
 use crate::state::run::Run;
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
@@ -30,7 +31,7 @@ impl Sharding {
             is_skewed(run) && workspace.page.panel.is_none() && !workspace.page.route.is_chapter();
         // The skew is part of a question's setting, so it isn't hidden with the results.
         let demand = has_histogram.then(|| demand(run, &shards));
-        let hot = run.hot_key();
+        let hot = hot_key(run);
         let mut bar = Bar::of(&Source {
             shards: &shards,
             names: &run.names,
@@ -58,7 +59,7 @@ pub fn key_count(shards: &Shards<'_>) -> String {
 
 /// Says where a hot key is, or else how evenly a ring spreads keys that are too many to draw.
 pub fn remark(run: &Run) -> Option<String> {
-    if let Some(key) = run.hot_key() {
+    if let Some(key) = hot_key(run) {
         let shards = run.shards()?;
         let shard = shards.holder(key)?;
         return Some(match shard.shard.members.first().filter(|_| run.shows_ring()) {

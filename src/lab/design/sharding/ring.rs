@@ -2,9 +2,11 @@
 
 use netsplit_shards::health::Health;
 use netsplit_shards::ring::{Focus, Hit, Ring, Source};
+use netsplit_sim::ids::Key;
 
 use crate::state::geometry::Size;
 use crate::state::run::Run;
+use crate::state::run::load_view::has_hot_key;
 use crate::state::run::selection::{Selected, Target};
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
@@ -16,7 +18,7 @@ pub fn ring(run: &Run, shows_results: bool, Size { width, height }: Size) -> Opt
     let (moves, health) =
         hidden.as_ref().map_or((&run.moves, &run.shard_health), |(moves, health)| (moves, health));
     let marked = match run.marked_keys() {
-        [] => run.hot_key(),
+        [] => hot_key(run),
         [key] => Some(shards.map.placed_as(*key)),
         _ => None,
     };
@@ -56,4 +58,10 @@ pub fn select(run: &mut Run, hit: Option<Hit>) {
         }
         None => run.pointed.select_key(None),
     }
+}
+
+/// The key that gets most of every client's requests. The settings decide this, so that its mark doesn't flicker.
+pub(crate) fn hot_key(run: &Run) -> Option<Key> {
+    let clients = &run.session.scenario().clients;
+    (!clients.is_empty() && clients.iter().all(|client| has_hot_key(client.keys))).then_some(Key(0))
 }

@@ -48,12 +48,6 @@ pub(crate) fn has_hot_key(keys: KeyPick) -> bool {
 }
 
 impl Run {
-    /// The key that gets most of every client's requests. The settings decide this, so that its mark doesn't flicker.
-    pub(crate) fn hot_key(&self) -> Option<Key> {
-        let clients = &self.session.scenario().clients;
-        (!clients.is_empty() && clients.iter().all(|client| has_hot_key(client.keys))).then_some(Key(0))
-    }
-
     pub(super) fn update_load(&mut self) {
         let length = self.scaled(load::WINDOW).max(SHORTEST_WINDOW);
         self.load.update(&mut self.session, &self.frame, length);

@@ -14,7 +14,7 @@ use super::projection::{project, sum};
 use super::{Run, texts};
 
 /// A site within this distance of a city counts as being there. It is 5 ms of round trip.
-const SAME_CITY_KM: f64 = 500.0;
+pub(crate) const SAME_CITY_KM: f64 = 500.0;
 /// A site that is farther than this from a city isn't called near it.
 const NEAR_KM: f64 = 1_500.0;
 
@@ -61,27 +61,6 @@ impl Run {
     /// The occupied site that the map shows under this name.
     pub(crate) fn find_site(&self, name: &str) -> Option<SiteId> {
         self.occupied_sites().into_iter().find(|site| self.names.site(*site) == name)
-    }
-
-    /// An empty site in the same city as this place. Reusing it keeps empty sites from accumulating in the scenario.
-    pub(crate) fn vacant_site_at(&self, place: Coordinates) -> Option<SiteId> {
-        self.session.scenario().site_ids().find(|site| {
-            let at = self.frame.sites[site.index()];
-            !self.is_occupied(*site)
-                && at.distance_km(place) < SAME_CITY_KM
-                && City::nearest(at) == City::nearest(place)
-        })
-    }
-
-    /// A site for this place, with a name that neither the scenario nor the map uses.
-    pub(crate) fn new_site_at(&self, place: Coordinates) -> Site {
-        let mut taken = self.session.scenario().clone();
-        taken.sites.extend(self.names.sites.iter().map(|name| Site {
-            name: name.clone(),
-            place,
-            replicas: 0,
-        }));
-        taken.site_at(place)
     }
 
     fn follow_membership(&mut self) {
