@@ -6,6 +6,7 @@
 //!
 //! | module | content |
 //! |---|---|
+//! | [`trial`] | plays one design for a period, and measures it. The next two modules are made of trials |
 //! | [`sweep`] | varies one or two [parameters](sweep_parameter) over many seeds, with [`statistics`] and formulas from [`theory`] |
 //! | [`design`] | resizes a cluster and keeps its replication mode |
 //! | [`all_modes`] | replays a scenario under the main [`replication_modes`], with and without its faults |
@@ -29,4 +30,5 @@ pub mod sweep;
 pub mod sweep_parameter;
 mod texts;
 pub mod theory;
+pub mod trial;
 pub mod wars;

@@ -1,6 +1,7 @@
 //! `netsplit compare`: the lab's table of all replication modes.
 
-use netsplit_experiments::all_modes::{Column, Comparison, Measured, Row, Table};
+use netsplit_experiments::all_modes::{Column, Comparison, Row, Table};
+use netsplit_experiments::trial::Outcome;
 use serde_json::{Value, json};
 
 use crate::input::{ReadFile, open};
@@ -33,9 +34,9 @@ pub(crate) fn compare(options: &CompareOptions, read: ReadFile<'_>) -> Result<Re
 }
 
 fn as_json(results: &Table) -> Value {
-    let run = |run: &Measured| {
+    let run = |run: &Outcome| {
         let numbers = Column::ALL.map(|column| (column.id(), json!(column.value(run))));
-        numbers.into_iter().chain([("link", json!(run.link))]).collect::<Value>()
+        numbers.into_iter().chain([("link", json!(run.meters.link))]).collect::<Value>()
     };
     let mode = |row: &Row| {
         let half = |half: usize| row.runs.as_ref().ok().map(|runs| run(&runs[half]));
@@ -50,9 +51,8 @@ fn as_json(results: &Table) -> Value {
 }
 
 fn as_text(results: &Table) -> String {
-    let guarantee = |row: &Row| {
-        vec![row.label(), row.runs.as_ref().err().map_or(row.guarantee(), String::as_str).to_owned()]
-    };
+    let guarantee =
+        |row: &Row| vec![row.label(), row.runs.as_ref().err().map_or_else(|| row.guarantee(), String::clone)];
     let mut text = heading("Guarantees") + &table(&results.rows.iter().map(guarantee).collect::<Vec<_>>());
     let line = |first: String, cell: &dyn Fn(Column) -> String| {
         [first].into_iter().chain(Column::ALL.map(cell)).collect::<Vec<_>>()

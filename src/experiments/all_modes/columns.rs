@@ -2,7 +2,11 @@
 
 use netsplit_sim::time::Time;
 
-use super::{END, Measured, Table, WINDOW, texts};
+use super::{END, Table, WINDOW, texts};
+use crate::trial::Outcome;
+
+/// A share of fewer requests isn't shown.
+const HANDFUL: u32 = 10;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Column {
@@ -40,13 +44,35 @@ impl Column {
     }
 
     /// `None` if no request was measured, or too few for a share.
-    pub fn value(self, run: &Measured) -> Option<f64> {
-        run.values[self as usize]
+    pub fn value(self, run: &Outcome) -> Option<f64> {
+        let totals = run.totals();
+        let value = match self {
+            Self::Read => totals.read_latency.ms,
+            Self::Write => totals.write_latency.ms,
+            Self::Fresh => run.meters.fresh.map(|fresh| fresh.value),
+            Self::Served => run.meters.served.map(|served| served.value),
+            Self::Lost => Some(totals.discarded as f64),
+            Self::Overwritten => Some(totals.overwritten as f64),
+        };
+        value.filter(|_| !self.has_too_few(run))
+    }
+
+    fn has_too_few(self, run: &Outcome) -> bool {
+        let requests = match self {
+            Self::Fresh => run.meters.fresh.map(|fresh| fresh.requests),
+            // A client that waits for each response sends few requests once some of them stall, and which ones it sends is
+            // luck. The share weights all clients equally, so one such client is enough.
+            Self::Served => {
+                run.meters.fewest_of_partly_served.or(run.meters.served.map(|served| served.requests))
+            }
+            _ => None,
+        };
+        requests.is_some_and(|requests| requests < HANDFUL)
     }
 
     /// Whether the number is a latency that leaves out requests which weren't served.
-    pub fn is_partial(self, run: &Measured) -> bool {
-        run.has_failures.get(self as usize) == Some(&true)
+    pub fn is_partial(self, run: &Outcome) -> bool {
+        run.meters.has_failures.get(self as usize) == Some(&true)
     }
 
     /// The instant at which the column's number is complete.
@@ -70,11 +96,11 @@ fn shade(cost: f64, steps: [f64; 3]) -> usize {
 }
 
 impl Table {
-    pub fn tile(&self, run: &Measured, column: Column) -> Tile {
+    pub fn tile(&self, run: &Outcome, column: Column) -> Tile {
         let is_partial = column.is_partial(run);
         let (text, cost, shade) = match (column, column.value(run)) {
-            (Column::Fresh, None) if run.has_too_few[0] => (texts::TOO_FEW.to_owned(), "stale", 0),
-            (Column::Served, None) if run.has_too_few[1] => (texts::TOO_FEW.to_owned(), "failed", 0),
+            (Column::Fresh, None) if column.has_too_few(run) => (texts::TOO_FEW.to_owned(), "stale", 0),
+            (Column::Served, None) if column.has_too_few(run) => (texts::TOO_FEW.to_owned(), "failed", 0),
             (_, None) if is_partial => (texts::STALLED.to_owned(), "failed", 3),
             (_, None) => ("–".to_owned(), "failed", 0),
             // Without the clients that aren't served, a fault would look like a speed-up.

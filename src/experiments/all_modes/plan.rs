@@ -119,7 +119,11 @@ impl Plan {
         let scenario = with_standard_settings(mode, &self.base).0;
         let loses_requests =
             scenario.clients.iter().zip(&self.base.clients).any(|(new, old)| new.mix != old.mix);
-        if loses_requests { Err(texts::NO_TRANSACTIONS.to_owned()) } else { Ok(scenario) }
+        if loses_requests {
+            return Err(texts::NO_TRANSACTIONS.to_owned());
+        }
+        check_load(scenario.clone())?;
+        Ok(scenario)
     }
 
     /// `leader` is that of the mode's healthy run. `notes` gets the ways in which this mode's faults differ from the table's.
@@ -167,7 +171,7 @@ impl Plan {
 
 /// Refuses a load that the mode doesn't support, because its refusals would look like an outage. It also refuses a
 /// load that is bound to fill the history, because finding that out by running it takes seconds for each mode.
-pub(super) fn start(scenario: Scenario) -> Result<Session, String> {
+fn check_load(scenario: Scenario) -> Result<(), String> {
     let session = Session::new(scenario)
         .map_err(|problems| texts::invalid(problems.first().map(ToString::to_string).unwrap_or_default()))?;
     let supported = session.supported_calls();
@@ -190,6 +194,6 @@ pub(super) fn start(scenario: Scenario) -> Result<Session, String> {
     match weights.find(|(kind, weight)| *weight > 0 && !supported.contains(kind)) {
         Some((kind, _)) => Err(texts::unsupported(describe::call_kind(kind))),
         None if operations >= HISTORY_LIMIT as f64 => Err(texts::TOO_MANY_EVENTS.to_owned()),
-        None => Ok(session.with_thinning()),
+        None => Ok(()),
     }
 }

@@ -2,7 +2,7 @@
 
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::format::text;
-use netsplit_scenario::link;
+use netsplit_scenario::{Session, link};
 use netsplit_sim::ids::Endpoint;
 
 use super::*;
@@ -32,18 +32,14 @@ fn is_cut(session: &Session, [a, b]: [u16; 2]) -> bool {
 #[test]
 #[ignore = "slow"]
 fn each_cell_equals_an_ordinary_run_of_its_link() {
-    let mut earlier = None;
     for steps in [
         "",
         "{ at = '90s', action = 'crash', node = 'leader' }",
         "{ at = '1s', action = 'cut', between = ['n1', 'n3'] }",
     ] {
-        let mut comparison = Comparison::new(&three_cities(steps), false).after(earlier);
-        while !comparison.table().is_complete() {
-            comparison.advance(700);
-        }
-        for run in comparison.table().rows.iter().flat_map(|row| row.runs.as_ref().unwrap()) {
-            let mut session = Session::new(link::decode(&run.link).unwrap().scenario).unwrap();
+        let table = Comparison::new(&three_cities(steps), false).finish();
+        for run in table.rows.iter().flat_map(|row| row.runs.as_ref().unwrap()) {
+            let mut session = Session::new(link::decode(&run.meters.link).unwrap().scenario).unwrap();
             session.advance(END, u64::MAX);
             let metrics = session.window_metrics(WINDOW);
             for column in Column::ALL {
@@ -58,10 +54,9 @@ fn each_cell_equals_an_ordinary_run_of_its_link() {
                             .value
                     }
                 };
-                assert_eq!(column.value(run), expected, "{column:?} of {}", run.link);
+                assert_eq!(column.value(run), expected, "{column:?} of {}", run.meters.link);
             }
         }
-        earlier = Some(comparison);
     }
 }
 
@@ -125,15 +120,16 @@ fn a_fault_that_a_guarantee_excludes_is_noted() {
         "{ at = '1s', action = 'wipe', node = 'n1' }, { at = '1s', action = 'wipe', node = 'n2' }, { at = '1s', action = 'wipe', node = 'n3' }",
     );
     let mut comparison = Comparison::new(&scenario, false);
-    while !comparison.advance(u64::MAX) {}
+    while let Some(scenario) = comparison.next_trial(0) {
+        comparison.add(0, trial::play(scenario, &TRIAL));
+    }
     assert_eq!(comparison.table().rows[0].notes, [texts::guarantee_ends("synchronous replication")]);
 }
 
 #[test]
 fn a_mode_that_cant_run_the_scenario_says_why() {
     let last = modes().last().unwrap();
-    let problem =
-        |scenario: &Scenario| Plan::new(scenario, false).healthy(last).and_then(plan::start).err().unwrap();
+    let problem = |scenario: &Scenario| Plan::new(scenario, false).healthy(last).err().unwrap();
     assert_eq!(problem(&templates::round_robin("raft", &["london"], 2)), texts::needs_nodes(3));
     let mut scenario = three_cities("");
     scenario.clients[0].mix.cas = 1;
@@ -156,7 +152,9 @@ fn a_load_that_would_fill_the_history_is_refused_without_a_run() {
         Comparison::new(&scenario, false)
     };
     let mut too_much = with_load(51_000.0);
-    assert!(modes().all(|_| too_much.advance(1)));
+    assert!(
+        (0..modes().count()).all(|row| too_much.next_trial(row).is_none()) && too_much.table().is_complete()
+    );
     assert!(too_much.table().rows.iter().all(|row| row.runs == Err(texts::TOO_MANY_EVENTS.to_owned())));
-    assert!(!with_load(49_000.0).advance(1), "a lower load gets its run");
+    assert!(with_load(49_000.0).next_trial(0).is_some(), "a lower load gets its run");
 }

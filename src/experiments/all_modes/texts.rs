@@ -46,8 +46,6 @@ texts! {
     NEWCOMERS_ARE_MEMBERS = "Added nodes are full members from the start, so writes may wait for them.";
     adds_client(node) = "This run has no client, so one is added next to {node}.";
     fails_without_faults(mode, why) = "Under {mode}, requests fail even without faults, because {why}.";
-    overloaded(node) = "{node} is overloaded";
-    TOO_SLOW = "they take over a second";
     guarantee_ends(mode) = "The guarantee of {mode} doesn’t cover this run’s faults, commands or clocks.";
     skips_slowdown(node) = "The slowdown of {node} is skipped, because it has no service time or flush time to multiply.";
     SKIPS_STEPS = "Scripted requests and changes to messages or timers are left out.";

@@ -1,23 +1,20 @@
 //! A parameter sweep runs a scenario with several values of one or two parameters, and with several seeds for
 //! each value.
 //!
-//! Each combination of values is a **cell**, and one run of a cell with one seed is a **job**. Jobs are
+//! Each combination of values is a **cell**, and one [`trial`] of a cell with one seed is a **job**. Jobs are
 //! independent. They are numbered in rounds, one round for each seed, so every cell has a result after the
 //! first round, and later rounds narrow the confidence intervals. All cells in a round use the same seed, so
 //! they get the same random streams and differ only in the parameters.
 
-use netsplit_checkers::Verdict;
-use netsplit_scenario::describe::units;
 use netsplit_scenario::model::Scenario;
 use netsplit_scenario::problem::did_you_mean_any;
 use netsplit_scenario::{Session, build};
-use netsplit_sim::cluster::Progress;
-use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
 use crate::statistics::Summary;
 use crate::sweep_parameter::{self, SweepParameter};
+use crate::trial::{self, Failure, Measure, NamedMetrics, Period, checker_of};
 use crate::{texts, theory};
 
 /// The maximum number of values of one parameter.
@@ -55,23 +52,23 @@ pub struct Sweep {
     parameters: Vec<SweepParameter>,
 }
 
+/// How a job's scenario differs from the sweep's.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Outcome {
-    /// The value of each of the plan's metrics.
-    pub values: Vec<Option<f64>>,
-    /// The name of a checker that failed. Lost writes are always reported, and take priority. Other
-    /// violations are reported only if the settings guarantee the property.
-    pub broke: Option<String>,
-    /// Whether the run skipped a step of its script, for example because there was no leader to crash.
-    pub skipped: bool,
-    /// Why the run stopped before its end: a limit, or a script's error. Such a run has no metrics, because they couldn't
-    /// be compared with those of other runs.
-    pub stopped: Option<String>,
+pub struct Variant {
+    /// It is added to the seed.
+    pub round: u64,
+    /// By the parameters' ids.
+    pub values: Vec<(String, f64)>,
 }
 
-pub struct Run {
-    session: Session,
-    until: Time,
+impl Variant {
+    pub fn of(&self, mut scenario: Scenario) -> Scenario {
+        let values: Vec<_> = self.values.iter().map(|(id, value)| (id.as_str(), *value)).collect();
+        // Setting one parameter may remove the other, and then there is nothing to set.
+        let _ = sweep_parameter::set_values(&mut scenario, &values);
+        scenario.seed = scenario.seed.wrapping_add(self.round) & netsplit_scenario::model::limits::WHOLE;
+        scenario
+    }
 }
 
 impl Sweep {
@@ -187,25 +184,30 @@ impl Sweep {
 
     /// The scenario of a cell, with the original scenario's seed.
     pub fn scenario_of(&self, cell: usize) -> Scenario {
-        let mut scenario = self.scenario.clone();
-        let values: Vec<_> =
-            self.plan.axes.iter().map(|axis| axis.knob.as_str()).zip(self.values(cell)).collect();
-        // `new` checked that both parameters exist. Setting one may remove the other, and then there is nothing to set.
-        let _ = sweep_parameter::set_values(&mut scenario, &values);
-        scenario
+        self.scenario_of_job(cell)
     }
 
-    /// The scenario of a job. Its seed is the original seed plus the number of the round.
     pub fn scenario_of_job(&self, job: usize) -> Scenario {
-        let mut scenario = self.scenario_of(self.cell_of(job));
-        let round = (job / self.cells()) as u64;
-        scenario.seed = scenario.seed.wrapping_add(round) & netsplit_scenario::model::limits::WHOLE;
-        scenario
+        self.variant(job).of(self.scenario.clone())
     }
 
-    pub fn begin(&self, job: usize) -> Option<Run> {
-        let session = Session::new(self.scenario_of_job(job)).ok()?;
-        Some(Run { session, until: Time(self.plan.until_ns) })
+    pub fn variant(&self, job: usize) -> Variant {
+        let ids = self.plan.axes.iter().map(|axis| axis.knob.clone());
+        Variant {
+            round: (job / self.cells()) as u64,
+            values: ids.zip(self.values(self.cell_of(job))).collect(),
+        }
+    }
+
+    /// The plan of every job's trial.
+    pub fn trial(&self) -> trial::Plan {
+        let period = Period { from_ns: 0, until_ns: self.plan.until_ns };
+        trial::Plan { period, measure: Measure::Named(self.plan.measures.clone()) }
+    }
+
+    /// Plays a job on this thread.
+    pub fn play(&self, job: usize) -> Result<NamedMetrics, Failure> {
+        trial::play(self.scenario_of_job(job), &self.trial()).map(|outcome| outcome.named)
     }
 
     /// The theoretical prediction for a metric in a cell, if a formula applies.
@@ -214,48 +216,10 @@ impl Sweep {
     }
 }
 
-impl Run {
-    /// Advances the run by at most `budget` events. Returns the outcome once the run is over.
-    pub fn advance(&mut self, plan: &Plan, budget: u64) -> Option<Outcome> {
-        let progress = self.session.advance(self.until, budget);
-        let stopped = match (progress, self.session.cluster().error()) {
-            (Progress::OutOfBudget, _) => return None,
-            (_, Some(error)) => Some(error.message.clone()),
-            (Progress::TraceFull, None) => Some(texts::reached_limit(units::playhead(self.session.now()))),
-            (Progress::Reached, None) => None,
-        };
-        let value = |measure: &String| if stopped.is_some() { None } else { self.measure(measure) };
-        let values = plan.measures.iter().map(value).collect();
-        let skipped = self.session.skipped_steps().next().is_some();
-        Some(Outcome { values, broke: self.broke().map(str::to_owned), skipped, stopped })
-    }
-
-    fn broke(&mut self) -> Option<&'static str> {
-        let (terms, lost) = (self.session.guarantee_status(), Promise::NoLostWrites.checker());
-        let broken =
-            self.session.check_results().iter().filter(|(_, verdict)| matches!(verdict, Verdict::Broken(_)));
-        let broken: Vec<&str> = broken.map(|(name, _)| *name).collect();
-        let is_lost = broken.iter().find(|name| **name == lost);
-        is_lost.or_else(|| broken.iter().find(|name| terms(name).0)).copied()
-    }
-
-    fn measure(&mut self, name: &str) -> Option<f64> {
-        let Some(checker) = checker_of(name) else {
-            return self.session.metrics().value(name);
-        };
-        let verdict = self.session.check_results().iter().find(|(name, _)| *name == checker);
-        match verdict {
-            Some((_, Verdict::Holds)) => Some(0.0),
-            Some((_, Verdict::Broken(_))) => Some(1.0),
-            _ => None,
-        }
-    }
-}
-
 #[derive(Clone, Debug, PartialEq)]
 pub struct Results {
     /// The outcome of each job that has finished.
-    outcomes: Vec<Option<Outcome>>,
+    outcomes: Vec<Option<NamedMetrics>>,
     cells: usize,
     done: usize,
 }
@@ -266,7 +230,7 @@ impl Results {
     }
 
     /// Records a job's outcome. Jobs may finish in any order, and a duplicate is ignored.
-    pub fn add(&mut self, job: usize, outcome: Outcome) {
+    pub fn add(&mut self, job: usize, outcome: NamedMetrics) {
         if let Some(place @ None) = self.outcomes.get_mut(job) {
             *place = Some(outcome);
             self.done += 1;
@@ -355,11 +319,6 @@ pub fn measures(scenario: &Scenario) -> Vec<(String, String, &'static str)> {
         .into_iter()
         .map(|checker| (format!("broken.{}", checker.name), texts::violation_rate(checker.title), "share"));
     metrics.chain(violations).collect()
-}
-
-/// The checker whose violations a metric counts. `violated.` is an alias of `broken.`.
-fn checker_of(metric: &str) -> Option<&str> {
-    metric.strip_prefix("broken.").or_else(|| metric.strip_prefix("violated."))
 }
 
 #[cfg(test)]

@@ -22,7 +22,7 @@ fn plan(axes: &[(&str, &[f64])], seeds: u16, measures: &[&str]) -> Plan {
 fn all(sweep: &Sweep) -> Results {
     let mut results = Results::new(sweep);
     for job in 0..sweep.jobs() {
-        let outcome = sweep.begin(job).expect("it begins").advance(sweep.plan(), u64::MAX).expect("it ends");
+        let outcome = sweep.play(job).expect("it is valid");
         results.add(job, outcome);
     }
     results
@@ -49,13 +49,17 @@ fn a_cell_is_the_run_that_its_scenario_makes() {
 #[test]
 fn the_order_of_jobs_and_the_size_of_slices_change_nothing() {
     let plan = plan(&[("loss", &[0.0, 0.2])], 3, &["read.mean_ms", "broken.linearizable", "cas.p50_ms"]);
-    let sweep = Sweep::new(Scenario::default(), plan.clone()).expect("the plan is sound");
+    let sweep = Sweep::new(Scenario::default(), plan).expect("the plan is sound");
     let whole = all(&sweep);
     let mut results = Results::new(&sweep);
     for job in (0..sweep.jobs()).rev() {
-        let mut run = sweep.begin(job).expect("it begins");
-        let outcome = (0..).find_map(|_| run.advance(&plan, 100)).expect("it ends");
-        results.add(job, outcome);
+        let mut session = sweep.trial().start(sweep.scenario_of_job(job)).expect("it is valid");
+        let mut trial = trial::Trial::new(sweep.trial());
+        while results.outcomes[job].is_none() {
+            if let trial::Step::Finished(outcome) = trial.advance(&mut session, 100) {
+                results.add(job, outcome.expect("it ends").named);
+            }
+        }
     }
     assert_eq!(results, whole);
     assert_eq!((results.done(), results.summary(0, 2)), (6, None));
@@ -234,7 +238,7 @@ fn a_cell_names_its_first_run_with_a_violation() {
     let results = all(&sweep);
     assert_eq!((results.broke(0), results.broke(1)), (Some((0, "no-lost-writes")), None));
     let mut results = Results::new(&sweep);
-    results.add(2, Outcome { broke: Some("converges".to_owned()), ..Outcome::default() });
-    results.add(0, Outcome::default());
+    results.add(2, NamedMetrics { broke: Some("converges".to_owned()), ..NamedMetrics::default() });
+    results.add(0, NamedMetrics::default());
     assert_eq!((results.broke(0), sweep.scenario_of_job(2).seed), (Some((2, "converges")), 2));
 }

@@ -119,7 +119,6 @@ texts! {
     LENGTH_OF_RUN = "a run has to last longer than 0, and at most a day";
     runs_stopped(settings, count, runs, seed, reason) = "With {settings}, {count} of {runs} runs stopped early, so \
         the results leave them out. The first was seed {seed}: {reason}";
-    reached_limit(at) = "it reached its event limit at {at}.";
     too_many_runs(runs, most) = "this sweep needs {runs} runs, but the limit is {most}";
     with_values(values, problem) = "with {values}: {problem}";
 

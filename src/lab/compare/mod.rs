@@ -25,10 +25,6 @@ pub struct Compare {
 }
 
 impl Compare {
-    pub(crate) fn new(cores: u8) -> Self {
-        Self { trade: Trade::new(cores), ..Self::default() }
-    }
-
     pub(crate) fn drop_stale(&mut self, event: &Event) {
         match event {
             Event::Replaced => {

@@ -1,16 +1,16 @@
 //! The user's actions that may change the design, and so open the table of two designs.
 
+use netsplit_experiments::trial::Period;
 use netsplit_scenario::model::Lock;
 
 use super::Lab;
-use crate::compare::trade::Source;
+use crate::compare::trade::{Source, is_steady};
 use crate::design::setup::controls::Entry;
 use crate::design::setup::headline::{self, Phrase};
 use crate::design::setup::{protocol, settings};
 use crate::results::replay::End;
 use crate::state::run::selection::Target;
 use crate::state::run::side::Side;
-use crate::state::worker::trial::Period;
 
 impl Lab {
     /// Applies the entry with this number in a menu of the sentence.
@@ -114,7 +114,7 @@ impl Lab {
 
     /// After a steady period, the playhead stays where it is.
     fn replay_period(&mut self, period: Period, plays_on: bool) {
-        if !period.is_steady(self.run(Side::A).session.scenario()) {
+        if !is_steady(period, self.run(Side::A).session.scenario()) {
             // The features have to drop their state of the old run before the replay starts.
             self.deliver_events();
             let end = End { until: period.end(), plays_on };

@@ -46,6 +46,7 @@ use crate::state::page::route::Route;
 use crate::state::page::suffix::Suffix;
 use crate::state::page::{Page, Restrictions};
 use crate::state::run::side::Side;
+use crate::state::worker::trials::Trials;
 use crate::state::workspace::saved_runs::StoredRuns;
 use crate::state::workspace::{Event, Workspace};
 use crate::teach::Teach;
@@ -156,13 +157,14 @@ impl Lab {
             inspect: Inspect::default(),
             results: Results::default(),
             explain: Explain::default(),
-            compare: Compare::new(preferences.cores),
+            compare: Compare::default(),
             check: Check::default(),
             teach: Teach::new(preferences.cores),
             teaching_tools,
             awaits_scripting: None,
             activity: Activity::default(),
         };
+        lab.workspace.trials = Trials::new(preferences.cores);
         lab.drop_stale(&Event::Rewritten(Side::A));
         if is_open {
             lab.workspace.page.route = route;

@@ -1,6 +1,5 @@
 //! Passes the workers' reports to their features, and retries the jobs whose worker didn't load.
 
-use crate::state::worker::{Report, Task};
 use netsplit_experiments::literature::HEADINGS;
 
 use super::{Lab, texts};
@@ -8,6 +7,8 @@ use crate::state::page::effect::Effect;
 use crate::state::page::job_queue::JobQueue;
 use crate::state::page::outbox::Tone;
 use crate::state::run::side::Side;
+use crate::state::worker::trials::Requester;
+use crate::state::worker::{Report, Task};
 use crate::state::workspace::Workspace;
 use crate::teach::share::files;
 
@@ -16,13 +17,11 @@ impl Lab {
         if let Report::NotLoaded(task) = report {
             return self.on_worker_lost(queue, vec![*task]);
         }
-        let Workspace { clock, page, out, .. } = &mut self.workspace;
+        let Workspace { page, out, .. } = &mut self.workspace;
         match queue {
             JobQueue::Models => self.results.models.on_report(report),
-            JobQueue::Sweep(_) => self.compare.sweep.on_report(report, clock.clock_ms, out),
             JobQueue::FaultSearch(_) => self.check.fault_search.on_report(out, page, report),
-            JobQueue::AllModes => self.compare.all_modes.on_report(report),
-            JobQueue::Trials(worker) => self.compare.trade.on_report(worker, report),
+            JobQueue::Trials(worker) => self.on_trial_report(worker, report),
             JobQueue::Evidence => self.check.evidence.on_report(out, report),
             JobQueue::RealSystems => self.check.real_systems.on_report(out, report),
             JobQueue::History => self.check.history.on_report(out, report),
@@ -45,16 +44,43 @@ impl Lab {
         }
     }
 
+    /// The table of two designs and the offers look for their results in the next frame. The others continue immediately,
+    /// because a hidden tab has no frames.
+    fn on_trial_report(&mut self, worker: u8, report: Report) {
+        let (workspace, compare) = (&mut self.workspace, &mut self.compare);
+        match report {
+            Report::Tried(tried) => {
+                let (job, result) = *tried;
+                compare.sweep.on_result(&job, &result);
+                workspace.trials.on_result(worker, job, result, &mut workspace.out);
+                compare.all_modes.advance(workspace);
+                compare.sweep.advance(workspace);
+            }
+            Report::Failed(problem) => match workspace.trials.on_failure(worker, &mut workspace.out) {
+                Some(Requester::Trade) => compare.trade.on_failure(),
+                Some(Requester::AllModes) => compare.all_modes.on_failure(problem),
+                Some(Requester::Sweep) => compare.sweep.on_failure(workspace, problem),
+                None => {}
+            },
+            _ => {}
+        }
+    }
+
     /// A worker ended too early. `unstarted` has its tasks if it never loaded.
     pub fn on_worker_lost(&mut self, queue: JobQueue, unstarted: Vec<Task>) {
         self.workspace.out.push(Effect::Stop(queue));
-        // The next change starts new trials anyway.
-        if unstarted.is_empty() || matches!(queue, JobQueue::Trials(_)) {
+        let needs_retry = match unstarted.last() {
+            // The next change starts the trade's trials again anyway.
+            Some(Task::Try { requester, jobs }) => *requester != Requester::Trade && !jobs.is_empty(),
+            last => last.is_some(),
+        };
+        if !needs_retry {
             return self.on_report(queue, Report::Failed(texts::BROKE_OFF.to_owned()));
         }
         match queue {
             JobQueue::Models => self.results.models.wait_for_retry(),
             JobQueue::Evidence => self.state.jobs.retry_later(self.check.evidence.tasks()),
+            JobQueue::Trials(_) => self.state.jobs.retry_later(unstarted.into_iter().next_back()),
             _ => self.state.jobs.retry_later(unstarted),
         }
         self.on_report(queue, Report::Failed(texts::NOT_LOADED.to_owned()));
@@ -70,9 +96,7 @@ impl Lab {
         for task in self.state.jobs.take_failed() {
             let out = &mut workspace.out;
             match task {
-                Task::Sweep { .. } => {
-                    self.compare.sweep.start(&workspace.runs[side], cores, workspace.clock.clock_ms, out);
-                }
+                Task::Try { requester: Requester::Sweep, .. } => self.compare.sweep.start(workspace, side),
                 Task::Hunt { .. } | Task::Answer { .. } => {
                     self.check.fault_search.start(workspace, side, cores)
                 }
@@ -81,7 +105,7 @@ impl Lab {
                         .evidence
                         .measure(out, HEADINGS.into_iter().filter(|heading| heading.id == group));
                 }
-                Task::CompareModes { .. } => self.compare.all_modes.retry(),
+                Task::Try { requester: Requester::AllModes, .. } => self.compare.all_modes.retry(),
                 Task::CompareRealSystems => self.check.real_systems.compare(out),
                 Task::Open { .. } => self.check.history.check(out),
                 Task::ReadScenario { .. } => out.push(Effect::Work(JobQueue::Scenario, task)),

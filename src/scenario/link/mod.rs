@@ -45,7 +45,13 @@ pub fn encode(shared: &SharedRun) -> Result<String, Problem> {
 
 /// Reads a link: a whole address, its fragment or its payload, also if a mail or a chat has wrapped it.
 pub fn decode(link: &str) -> Result<SharedRun, Vec<Problem>> {
-    open(link).map(|(shared, _)| shared)
+    decode_and_build(link).map(|(shared, _)| shared)
+}
+
+/// The scenario of a link, or its first problem.
+pub fn open(link: &str) -> Result<Scenario, String> {
+    let first = |problems: Vec<Problem>| problems.first().map(ToString::to_string).unwrap_or_default();
+    decode(link).map(|shared| shared.scenario).map_err(first)
 }
 
 /// Reads the link of a run that someone made by changing the run of `origin`. If both are of earlier revisions, it gets the
@@ -68,7 +74,7 @@ fn earlier_revision(link: &str) -> Option<u8> {
 }
 
 /// Like [`decode`], with the scenario built.
-pub(crate) fn open(link: &str) -> Result<(SharedRun, Built), Vec<Problem>> {
+pub(crate) fn decode_and_build(link: &str) -> Result<(SharedRun, Built), Vec<Problem>> {
     let payload = payload(link);
     let ((until, hash), tree) = unwrap(&payload)?;
     if until > limits::TIME.0 {

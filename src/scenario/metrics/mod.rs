@@ -8,6 +8,7 @@ pub mod availability;
 pub(crate) mod catalogue;
 mod charts;
 pub mod csv;
+pub mod difference;
 pub mod distribution;
 pub(crate) mod load;
 pub mod lost_writes;

@@ -44,7 +44,7 @@ impl SavedSession {
 impl Session {
     /// Opens a link: a session at its start, the instant to show, and the run's hash there, if it is known.
     pub fn open(link: &str) -> Result<(Self, Time, Option<u64>), Vec<Problem>> {
-        let (SharedRun { scenario, until, hash }, built) = link::open(link)?;
+        let (SharedRun { scenario, until, hash }, built) = link::decode_and_build(link)?;
         Ok((Self::of(scenario, built.if_runnable()?), until, hash))
     }
 

@@ -1,6 +1,7 @@
 //! Checks the table of all modes: against the predictions for a generated case, and for plausibility with any scenario.
 
-use netsplit_experiments::all_modes::{Column, Comparison, Measured, Table, WINDOW};
+use netsplit_experiments::all_modes::{Column, Comparison, Table, WINDOW};
+use netsplit_experiments::trial::Outcome;
 use netsplit_scenario::format::text;
 use netsplit_sim::setup::Failover;
 
@@ -36,7 +37,7 @@ pub fn check(case: &Case) -> Result<(), String> {
     check_plausible(&table).map_err(with_file)
 }
 
-fn check_run(world: World<'_>, run: &Measured) -> Result<(), String> {
+fn check_run(world: World<'_>, run: &Outcome) -> Result<(), String> {
     let (rule, replicas) = (Rule::of(world.case.mode), &world.nodes());
     let leader = rule.leaders(world, replicas)[0];
     let mean = |is_write, of: &dyn Fn(Question<'_>) -> f64| {

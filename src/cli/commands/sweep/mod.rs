@@ -18,9 +18,6 @@ use crate::input::{ReadFile, open};
 use crate::reply::{Reply, did_you_mean, heading, table};
 use crate::{Watcher, json, threads, warnings};
 
-/// The events of a slice. Nothing here needs a slice to end early.
-const SLICE: u64 = 1_000_000;
-
 pub(crate) fn sweep(
     options: &SweepOptions,
     read: ReadFile<'_>,
@@ -138,11 +135,8 @@ fn axis(text: &str, scenario: &Scenario) -> Result<Axis, String> {
 /// Plays every job, on one thread for each core if `threads` is `None`.
 fn play(sweep: &Sweep, threads: Option<usize>, watcher: Watcher<'_>) -> Results {
     let mut results = Results::new(sweep);
-    // Every cell's scenario was checked, so a run begins.
-    let play = |job| {
-        let mut run = sweep.begin(job)?;
-        std::iter::repeat_with(|| run.advance(sweep.plan(), SLICE)).flatten().next()
-    };
+    // Every cell's scenario was checked, so no trial fails.
+    let play = |job| sweep.play(job).ok();
     threads::share(sweep.jobs(), threads, play, |job, outcome| {
         if let Some(outcome) = outcome {
             results.add(job, outcome);

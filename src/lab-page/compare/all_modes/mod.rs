@@ -2,8 +2,9 @@
 
 mod texts;
 
-use netsplit_experiments::all_modes::{Column, Measured, Row, Table, modes};
+use netsplit_experiments::all_modes::{Column, Row, Table, modes};
 use netsplit_experiments::replication_modes::{self, ReplicationMode};
+use netsplit_experiments::trial::Outcome;
 use netsplit_lab::compare::all_modes::{adopt, open_cell};
 
 use crate::state::widgets::buttons::{link, press};
@@ -53,8 +54,8 @@ fn half(lab: &Lab, half: usize, current: usize, handle: &Handle) -> Html {
     let chosen = replication_modes::current(&lab.shown_run().session).map(|mode| mode.id);
     let columns = lab.compare.all_modes.columns(half);
     let heading = |[title, unit]: [&'static str; 2]| html! { <th scope="col"><span>{ texts::hyphenated(title) }</span>{ " " }<small>{ unit }</small></th> };
-    let cell = |run: &Measured, column: Column, is_outdated: bool| {
-        let (tile, code) = (table.tile(run, column), run.link.clone());
+    let cell = |run: &Outcome, column: Column, is_outdated: bool| {
+        let (tile, code) = (table.tile(run, column), run.meters.link.clone());
         let strength = format!("--strength: {:.3}", lab.compare.all_modes.strength(run, column));
         // The cells of a row open the same run, so one tab stop is enough.
         let mut cell = html! {
@@ -80,7 +81,7 @@ fn half(lab: &Lab, half: usize, current: usize, handle: &Handle) -> Html {
                     if half == 0 {
                         <button type="button" title={mode.explains} aria-pressed={is_chosen.to_string()} disabled={is_slide || row.is_none_or(|row| row.runs.is_err())}
                             onclick={handle.press(move |lab, side| adopt(&mut lab.workspace, side, index))}>
-                            <span>{ name }</span>{ " " }<small>{ row.map_or("", Row::guarantee).to_owned() }</small>
+                            <span>{ name }</span>{ " " }<small>{ row.map(Row::guarantee).unwrap_or_default() }</small>
                         </button>
                     } else { <span>{ name }</span> }
                 </th>

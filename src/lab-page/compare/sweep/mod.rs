@@ -26,7 +26,7 @@ fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
     let form = &lab.compare.sweep;
     let runs = form.runs();
     let (done, of, running) =
-        runs.map_or((0, 0, false), |runs| (runs.results.done(), runs.sweep.jobs(), runs.busy > 0));
+        runs.map_or((0, 0, false), |runs| (runs.results.done(), runs.sweep.jobs(), runs.is_running()));
     // Enter in a field submits the form even while the button says Stop.
     let submit = handle
         .on(move |lab, side, ()| {
@@ -62,7 +62,7 @@ fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
                 { text(handle, "sweep-filter", texts::FIND_METRIC, form.filter(), &found) }
                 <p class="buttons">
                     if running {
-                        { press("sweep-stop", texts::STOP, handle.press(|lab, _| lab.compare.sweep.stop(&mut lab.workspace.out))) }
+                        { press("sweep-stop", texts::STOP, handle.press(|lab, _| lab.compare.sweep.stop(&mut lab.workspace))) }
                     } else {
                         <button type="submit" class="primary" data-control="sweep-run">{ texts::RUN_SWEEP }</button>
                     }
@@ -85,8 +85,7 @@ fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
 }
 
 fn start(lab: &mut Lab, side: Side) {
-    let (cores, now_ms) = (lab.state.jobs.cores(), lab.workspace.clock.clock_ms);
-    lab.compare.sweep.start(&lab.workspace.runs[side], cores, now_ms, &mut lab.workspace.out);
+    lab.compare.sweep.start(&mut lab.workspace, side);
 }
 
 fn start_preset(lab: &mut Lab, side: Side, preset: &'static Preset) {
@@ -123,7 +122,7 @@ fn preset_buttons(handle: &Handle, form: &ParameterSweep) -> Html {
 
 fn runs(handle: &Handle, form: &ParameterSweep, runs: &SweepRuns) -> Html {
     let (done, of) = (runs.results.done(), runs.sweep.jobs());
-    let mut status = if runs.busy > 0 {
+    let mut status = if runs.is_running() {
         texts::runs_done(done, of)
     } else if done < of {
         texts::stopped_after(done, of)
@@ -141,9 +140,9 @@ fn runs(handle: &Handle, form: &ParameterSweep, runs: &SweepRuns) -> Html {
             if !runs.note.is_empty() { <p class="small" data-control="sweep-note">{ runs.note.clone() }</p> }
             { for plot.map(|plot| html! { <ChartView key="chart" figure={plot.named("runs", texts::POINTS_AS_RUNS_END)} /> }) }
             <p class="sweep-progress">
-                if runs.busy > 0 { <progress max={of.to_string()} value={done.to_string()} aria-label={texts::RUNS_DONE}></progress> }
+                if runs.is_running() { <progress max={of.to_string()} value={done.to_string()} aria-label={texts::RUNS_DONE}></progress> }
                 <span class="small" data-control="sweep-status">{ status }</span>
-                if done > 0 && runs.busy == 0 { { link("sweep-csv", texts::SAVE_ALL_METRICS, handle.press(|lab, _| lab.compare.sweep.save(&mut lab.workspace.out))) } }
+                if done > 0 && !runs.is_running() { { link("sweep-csv", texts::SAVE_ALL_METRICS, handle.press(|lab, _| lab.compare.sweep.save(&mut lab.workspace.out))) } }
             </p>
             if unplayed > 0 { <p class="small">{ texts::unplayed_steps(units::count(unplayed as u64, "step")) }</p> }
             { for (0..runs.sweep.cells()).filter_map(|cell| stopped_runs(runs, cell)) }

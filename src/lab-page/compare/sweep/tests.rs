@@ -2,11 +2,10 @@
 
 use netsplit_chart::Form;
 use netsplit_checkers::VerdictKind;
-use netsplit_experiments::sweep::Outcome;
 use netsplit_lab::shell::To;
 use netsplit_lab::state::page::job_queue::JobQueue;
 use netsplit_lab::state::run::side::Side;
-use netsplit_lab::state::worker::Report;
+use netsplit_lab::state::worker::Worker;
 use netsplit_lab::{Lab, state::playback};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
@@ -138,14 +137,17 @@ fn a_sweep_that_is_wrong_or_stopped_says_so() {
     while done(&lab) == 0 {
         workers.slice(&mut lab);
     }
-    workers.take(lab.dispatch(To::Shown, &|lab, _| lab.compare.sweep.stop(&mut lab.workspace.out)));
+    workers.take(lab.dispatch(To::Shown, &|lab, _| lab.compare.sweep.stop(&mut lab.workspace)));
     assert!(!workers.slice(&mut lab), "no worker continues");
     let (mut lab, html) = picture(lab, "runs");
     assert!(html.contains("data-running=\"false\"") && html.contains("Stopped after"));
     // Results that come too late don't count.
     let before = done(&lab);
-    let late = Report::Job { job: 99, outcome: Outcome::default() };
-    lab.dispatch(To::A, &|lab, _| lab.on_report(JobQueue::Sweep(0), late.clone()));
+    let mut worker = Worker::default();
+    worker.begin(workers.tasks.pop().expect("the sweep had tasks"));
+    for late in std::iter::from_fn(|| worker.is_busy().then(|| worker.work())).flatten() {
+        lab.dispatch(To::A, &|lab, _| lab.on_report(JobQueue::Trials(0), late.clone()));
+    }
     assert_eq!(done(&lab), before);
 }
 

@@ -1,4 +1,4 @@
-//! Keeps the table of all replication modes up to date with the run. A worker computes it, row by row.
+//! Keeps the table of all replication modes up to date with the run. The workers play its trials.
 
 mod picture;
 #[cfg(test)]
@@ -6,28 +6,33 @@ mod tests;
 mod texts;
 mod view;
 
-use netsplit_experiments::all_modes::{Table, adopted, modes};
+use netsplit_experiments::all_modes::{Comparison, TRIAL, Table, adopted, modes};
+use netsplit_experiments::trial::Failure;
 use netsplit_scenario::model::Lock;
 use netsplit_scenario::{Scenario, link};
 use netsplit_sim::time::Time;
 
 use crate::design::setup::protocol::switch_mode;
 use crate::state::page::effect::Effect;
-use crate::state::page::job_queue::JobQueue;
 use crate::state::run::side::Side;
-use crate::state::worker::{Report, Task};
+use crate::state::worker::trials::{Requester, WORKERS_FOR_A_TABLE, link_of};
+use crate::state::worker::tried::Job;
 use crate::state::workspace::Workspace;
 use crate::teach::share::files::file_name;
+
+/// Encoding all links at once would stall the map.
+const LINKS_PER_FRAME: u8 = WORKERS_FOR_A_TABLE;
 
 #[derive(Default)]
 pub struct AllModes {
     /// The user prefers this fault to the run's own.
     pub cuts_off_leader: bool,
     pub shows_all_columns: bool,
-    /// The input of the latest task. Its reports carry `round`.
+    /// The input of the latest comparison.
     requested: Option<(Scenario, bool)>,
-    round: u32,
-    /// The rows from `current` on belong to an earlier task.
+    /// That comparison until it is complete, and the trial that each row is waiting for.
+    pending: Option<(Comparison, Vec<Option<Job>>)>,
+    /// The rows from `current` on belong to an earlier comparison.
     table: Table,
     current: usize,
     problem: Option<String>,
@@ -60,35 +65,64 @@ impl AllModes {
 
     /// Call it between gestures, while the table is open.
     pub(crate) fn update(&mut self, workspace: &mut Workspace) {
-        if self.is_requested(workspace) {
-            return;
+        if !self.is_requested(workspace) {
+            let scenario = workspace.runs[workspace.runs.shown_side()].session.scenario();
+            self.requested = Some((scenario.clone(), self.cuts_off_leader));
+            self.pending =
+                Some((Comparison::new(scenario, self.cuts_off_leader), vec![None; modes().count()]));
+            (self.current, self.problem) = (0, None);
         }
-        let session = &workspace.runs[workspace.runs.shown_side()].session;
-        let (round, cuts_off_leader) = (self.round + 1, self.cuts_off_leader);
-        self.requested = Some((session.scenario().clone(), cuts_off_leader));
-        (self.round, self.current, self.problem) = (round, 0, None);
-        match session.link() {
-            Ok(link) => workspace
-                .out
-                .push(Effect::Work(JobQueue::AllModes, Task::CompareModes { round, link, cuts_off_leader })),
-            Err(problem) => self.problem = Some(problem.to_string()),
+        if self.is_preparing() {
+            self.advance(workspace);
         }
+    }
+
+    /// Whether it needs more frames, because some row's next trial has no link yet.
+    pub(crate) fn is_preparing(&self) -> bool {
+        self.pending.as_ref().is_some_and(|(comparison, jobs)| {
+            jobs.iter().enumerate().any(|(row, job)| job.is_none() && !comparison.is_complete(row))
+        })
+    }
+
+    /// Takes the results that have arrived, and asks for the trials that are next.
+    pub(crate) fn advance(&mut self, workspace: &mut Workspace) {
+        let Some((comparison, jobs)) = &mut self.pending else { return };
+        let mut links = 0;
+        for (row, awaited) in jobs.iter_mut().enumerate() {
+            loop {
+                if let Some(job) = awaited {
+                    let Some(result) = workspace.trials.find(job) else { break };
+                    comparison.add(row, result.clone().map(|tried| tried.outcome));
+                    *awaited = None;
+                }
+                match (links < LINKS_PER_FRAME).then(|| comparison.next_trial(row)).flatten().map(link_of) {
+                    Some(Ok(link)) => *awaited = Some(Job::new(link, TRIAL)),
+                    Some(Err(problem)) => comparison.add(row, Err(Failure::Invalid(problem))),
+                    None => break,
+                }
+                links += 1;
+            }
+        }
+        workspace.trials.request(
+            Requester::AllModes,
+            jobs.iter().flatten(),
+            WORKERS_FOR_A_TABLE,
+            &mut workspace.out,
+        );
+        let current = (0..jobs.len()).take_while(|row| comparison.is_complete(*row)).count();
+        if std::mem::replace(&mut self.current, current) < current {
+            let earlier = std::mem::replace(&mut self.table, comparison.table());
+            self.table.rows.extend(earlier.rows.into_iter().skip(current));
+        }
+        self.pending.take_if(|(_, jobs)| current == jobs.len());
     }
 
     pub fn retry(&mut self) {
         self.requested = None;
     }
 
-    pub(crate) fn on_report(&mut self, report: Report) {
-        match report {
-            Report::Modes { round, table } if round == self.round => {
-                self.current = table.rows.len();
-                let earlier = std::mem::replace(&mut self.table, *table);
-                self.table.rows.extend(earlier.rows.into_iter().skip(self.current));
-            }
-            Report::Failed(problem) => self.problem = Some(problem),
-            _ => {}
-        }
+    pub(crate) fn on_failure(&mut self, problem: String) {
+        (self.pending, self.problem) = (None, Some(problem));
     }
 
     /// `format` is `csv`, `svg` or `png`.

@@ -1,6 +1,7 @@
 //! Draws the table as a picture to save, in the colours of the light theme.
 
-use netsplit_experiments::all_modes::{Column, Measured, Table};
+use netsplit_experiments::all_modes::{Column, Table};
+use netsplit_experiments::trial::Outcome;
 
 use super::AllModes;
 use crate::markup::escaped;
@@ -32,7 +33,7 @@ impl AllModes {
         if self.shows_all_columns { (68, 17, 13) } else { (116, 24, 18) }
     }
 
-    fn draw_cell(&self, [x, y]: [usize; 2], run: &Measured, column: Column) -> String {
+    fn draw_cell(&self, [x, y]: [usize; 2], run: &Outcome, column: Column) -> String {
         let (tile, (width, size, _)) = (self.table.tile(run, column), self.cell_sizes());
         let fill = match tile.cost {
             "latency" => "#0b64a0",
@@ -70,7 +71,7 @@ impl AllModes {
         }
         for (y, row) in (HEAD..).step_by(ROW).zip(&table.rows) {
             svg += &text([12, y + 19], 18, "start", &row.label());
-            svg += &text([12, y + 36], 13, "start", row.guarantee());
+            svg += &text([12, y + 36], 13, "start", &row.guarantee());
             svg.extend(row.runs.as_ref().err().map(|why| text([NAMES, y + 26], 14, "start", why)));
             for (half, measured) in row.runs.iter().flatten().enumerate() {
                 svg.extend(columns(half).map(|(x, column)| self.draw_cell([x, y], measured, *column)));

@@ -1,4 +1,4 @@
-//! The table follows the run through a worker.
+//! The table follows the run through the workers.
 
 use netsplit_experiments::all_modes::Column;
 use netsplit_sim::ids::NodeId;
@@ -7,12 +7,15 @@ use super::*;
 use crate::Lab;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::page;
-use crate::state::worker::Worker;
+use crate::state::page::job_queue::JobQueue;
+use crate::state::worker::tests::Pool;
+use crate::state::worker::{Report, Worker};
 
+/// Of the tasks that the next frame starts.
 fn reports(lab: &mut Lab) -> Vec<Report> {
     let mut worker = Worker::default();
     for effect in lab.tick(0.0, &mut || true) {
-        if let Effect::Work(JobQueue::AllModes, task) = effect {
+        if let Effect::Work(JobQueue::Trials(_), task) = effect {
             worker.begin(task);
         }
     }
@@ -21,22 +24,27 @@ fn reports(lab: &mut Lab) -> Vec<Report> {
 
 #[test]
 #[ignore = "slow"]
-fn reports_from_before_a_gesture_are_ignored_and_a_cell_opens_its_own_run() {
+fn the_table_follows_a_gesture_and_a_cell_opens_its_own_run() {
     let mut lab = page("#/lab");
     lab.open_address("#/open/all-modes", None);
     let outdated = reports(&mut lab);
     lab.toggle_link(NodeId(0).into(), NodeId(2).into());
-    for (reports, rows) in [(outdated, 0), (reports(&mut lab), 8)] {
-        assert!(!reports.is_empty());
-        reports.into_iter().for_each(|report| lab.on_report(JobQueue::AllModes, report));
-        assert_eq!(lab.compare.all_modes.current_rows(&lab.workspace), rows);
-    }
+    assert!(!outdated.is_empty());
+    outdated.into_iter().for_each(|report| lab.on_report(JobQueue::Trials(0), report));
+    assert_eq!(lab.compare.all_modes.current_rows(&lab.workspace), 0);
+    lab.pause();
+    Pool::default().finish(&mut lab);
+    assert_eq!(lab.compare.all_modes.current_rows(&lab.workspace), 8);
+    assert_eq!(
+        lab.compare.all_modes.table,
+        Comparison::new(lab.run(Side::A).session.scenario(), false).finish()
+    );
     assert!(reports(&mut lab).is_empty() && lab.compare.all_modes.table.has_own_faults);
     let [_, measured] = lab.compare.all_modes.table.rows[2].runs.clone().unwrap();
-    let scenario = link::decode(&measured.link).unwrap().scenario;
+    let scenario = link::decode(&measured.meters.link).unwrap().scenario;
     lab.apply(|lab| adopt(&mut lab.workspace, Side::A, 2));
     assert_eq!(lab.run(Side::A).session.scenario().protocol, scenario.protocol);
-    lab.apply(|lab| open_cell(&mut lab.workspace, Side::A, &measured.link, Time::ZERO));
+    lab.apply(|lab| open_cell(&mut lab.workspace, Side::A, &measured.meters.link, Time::ZERO));
     assert_eq!(*lab.run(Side::A).session.scenario(), scenario);
 }
 
@@ -45,9 +53,8 @@ fn reports_from_before_a_gesture_are_ignored_and_a_cell_opens_its_own_run() {
 fn colours_follow_the_numbers_and_the_picture_and_the_link_follow_the_columns() {
     let mut lab = page("#/example/three-cities");
     lab.open_address("#/open/all-modes", None);
-    for report in reports(&mut lab) {
-        lab.on_report(JobQueue::AllModes, report);
-    }
+    lab.pause();
+    Pool::default().finish(&mut lab);
     let modes = &lab.compare.all_modes;
     let runs = |id| modes.table.rows.iter().find(|row| row.mode == id).unwrap().runs.as_ref().unwrap();
     let slowest = Column::Write.value(&runs("synchronous")[0]).unwrap();

@@ -1,6 +1,8 @@
 //! Chooses the table's columns, colours and notes, for both the page and the saved picture.
 
-use netsplit_experiments::all_modes::{Column, Measured};
+use netsplit_experiments::all_modes::Column;
+use netsplit_experiments::trial::Outcome;
+use netsplit_scenario::metrics::difference::Quantity;
 
 use super::{AllModes, texts};
 
@@ -17,7 +19,7 @@ impl AllModes {
     }
 
     /// The strength of a cell's colour, from 0 to 1. It is linear in the cost, and cells with the same unit share a scale.
-    pub fn strength(&self, run: &Measured, column: Column) -> f64 {
+    pub fn strength(&self, run: &Outcome, column: Column) -> f64 {
         let anomaly = |cost: f64| if cost > 0.0 { FAINTEST + (1.0 - FAINTEST) * cost } else { 0.0 };
         match (column, column.value(run), column.is_partial(run)) {
             (_, None, true) => 1.0,
@@ -46,7 +48,7 @@ impl AllModes {
     }
 
     /// The line below a number. While the overwritten writes have no column, “0 lost” alone would make last-write-wins look safe.
-    pub fn remark(&self, run: &Measured, column: Column) -> Option<String> {
+    pub fn remark(&self, run: &Outcome, column: Column) -> Option<String> {
         let applies = column == Column::Lost && !self.shows_all_columns;
         Column::Overwritten.value(run).filter(|count| applies && *count > 0.0).map(texts::overwritten)
     }
@@ -58,7 +60,8 @@ impl AllModes {
             rows.filter_map(|row| Column::Read.value(&row.runs.as_ref().ok()?[0])).fold(0.0, f64::max)
         };
         let notes = self.table.footnotes();
-        if slowest_read(true) > 1.1 * slowest_read(false) {
+        let [others, raft] = [false, true].map(slowest_read);
+        if raft > others && Quantity::Milliseconds.differs([others, raft]) {
             format!("{} {notes}", texts::SLOW_RAFT_READS)
         } else {
             notes

@@ -5,19 +5,21 @@ pub mod presets;
 mod tests;
 mod texts;
 
-use crate::state::worker::{Report, Task};
 use netsplit_experiments::sweep::{self, Axis, Plan, Results, Sweep};
 use netsplit_experiments::sweep_parameter::{self, SweepParameter};
+use netsplit_experiments::trial::{Failure, NamedMetrics, design_at};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::time::Time;
 
 use self::presets::{Prepared, Preset};
 use crate::design::load::capacity;
 use crate::state::page::effect::Effect;
-use crate::state::page::job_queue::{JobQueue, WORKERS, workers_for};
+use crate::state::page::job_queue::{WORKERS, workers_for};
 use crate::state::page::outbox::{Outbox, Tone};
 use crate::state::run::Run;
 use crate::state::run::side::Side;
+use crate::state::worker::trials::{BATCH, Requester, link_of};
+use crate::state::worker::tried::{Job, Tried};
 use crate::state::workspace::Workspace;
 
 /// The maximum number of values of the second parameter, because each has a line in the chart.
@@ -62,7 +64,7 @@ const COMMON_KNOBS: [&str; 8] = [
 
 #[derive(Default)]
 pub struct ParameterSweep {
-    /// The scenario that the form was last fitted to.
+    /// The design that the form was last fitted to.
     of: Option<Scenario>,
     /// While a preset is chosen, the form sweeps its scenario instead of the lab's.
     preset: Option<Prepared>,
@@ -89,11 +91,28 @@ pub struct SweepRuns {
     pub title: String,
     /// How the swept scenario differs from the lab's run. Empty if it doesn't.
     pub note: String,
-    pub busy: u8,
+    /// `None` once the sweep has finished or was stopped.
+    queue: Option<Queue>,
     /// The start time, in real milliseconds on the page's clock.
     pub began_ms: f64,
     /// The real time from the start to the last report.
     pub took_ms: f64,
+}
+
+/// The pool gets the jobs a few batches at a time, because there may be thousands.
+struct Queue {
+    link: String,
+    workers: u8,
+    /// The number of the first job that hasn't been requested.
+    next: usize,
+    /// Those that have no result yet, with their numbers.
+    requested: Vec<(usize, Job)>,
+}
+
+impl SweepRuns {
+    pub fn is_running(&self) -> bool {
+        self.queue.is_some()
+    }
 }
 
 impl ParameterSweep {
@@ -173,12 +192,13 @@ impl ParameterSweep {
         &self.problem
     }
 
-    /// Fits the form to the current scenario. The script stays, so it happens in every run.
+    /// Fits the form to the design at the playhead. The rest of the script stays, so it happens in every run.
     pub fn fit(&mut self, session: &Session) {
-        if self.of.as_ref() == Some(session.scenario()) {
+        let design = design_at(session.scenario(), session.seek_target());
+        if self.of.as_ref() == Some(&design) {
             return;
         }
-        let is_first = self.of.replace(session.scenario().clone()).is_none();
+        let is_first = self.of.replace(design).is_none();
         if is_first {
             let (scenario, played) = (session.scenario(), session.horizon().clamp(SHORTEST, LONGEST));
             let end = if scenario.steps_after(played).is_empty() { played } else { scenario.default_end() };
@@ -273,42 +293,39 @@ impl ParameterSweep {
         }
     }
 
-    pub fn start(&mut self, run: &Run, cores: u8, now_ms: f64, out: &mut Outbox) {
-        self.stop(out);
-        self.fit(&run.session);
-        let scenario = self.scenario().unwrap_or(run.session.scenario()).clone();
-        let link = Session::new(scenario.clone())
-            .map_err(|problems| problems.first().map(ToString::to_string).unwrap_or_default())
-            .and_then(|session| session.link().map_err(|problem| problem.to_string()));
-        let title = scenario.title.clone();
+    pub fn start(&mut self, workspace: &mut Workspace, side: Side) {
+        self.stop(workspace);
+        let session = &workspace.runs[side].session;
+        self.fit(session);
+        let scenario = self.scenario().unwrap_or(session.scenario()).clone();
+        let note = match &self.preset {
+            Some(prepared) => prepared.note.clone(),
+            None if scenario != *session.scenario() => texts::SETTINGS_APPLY_FROM_START.to_owned(),
+            None => String::new(),
+        };
+        let (link, title) = (link_of(scenario.clone()), scenario.title.clone());
         let sweep = self.plan().and_then(|plan| Sweep::new(scenario, plan));
         let (link, sweep) = match link.and_then(|link| Ok((link, sweep?))) {
             Ok(both) => both,
             Err(problem) => {
-                out.announce(problem.clone());
+                workspace.out.announce(problem.clone());
                 self.problem = problem;
                 return;
             }
         };
-        let note = self.preset.as_ref().map(|prepared| prepared.note.clone()).unwrap_or_default();
         // The number of nodes may be the parameter.
-        let workers = (0..sweep.cells()).map(|cell| workers_for(&sweep.scenario_of(cell), cores)).min();
-        let busy = workers.unwrap_or(1).min(u8::try_from(sweep.jobs()).unwrap_or(u8::MAX)).max(1);
-        for first in 0..busy {
-            let (link, plan) = (link.clone(), sweep.plan().clone());
-            let share = Task::Sweep { link, plan, first: first.into(), of: busy.into() };
-            out.push(Effect::Work(JobQueue::Sweep(first), share));
-        }
-        out.announce(texts::runs_start(sweep.jobs()));
+        let workers = (0..sweep.cells()).map(|cell| workers_for(&sweep.scenario_of(cell), WORKERS)).min();
+        let queue = Some(Queue { link, workers: workers.unwrap_or(1), next: 0, requested: Vec::new() });
+        workspace.out.announce(texts::runs_start(sweep.jobs()));
         self.problem.clear();
-        let results = Results::new(&sweep);
-        self.runs = Some(SweepRuns { sweep, results, title, note, busy, began_ms: now_ms, took_ms: 0.0 });
+        let (results, began_ms) = (Results::new(&sweep), workspace.clock.clock_ms);
+        self.runs = Some(SweepRuns { sweep, results, title, note, queue, began_ms, took_ms: 0.0 });
+        self.advance(workspace);
     }
 
-    pub fn stop(&mut self, out: &mut Outbox) {
-        if let Some(runs) = self.runs.as_mut().filter(|runs| runs.busy > 0) {
-            runs.busy = 0;
-            out.extend((0..WORKERS).map(|worker| Effect::Stop(JobQueue::Sweep(worker))));
+    pub fn stop(&mut self, workspace: &mut Workspace) {
+        if self.runs.as_mut().and_then(|runs| runs.queue.take()).is_some() {
+            workspace.trials.stop(Requester::Sweep, &mut workspace.out);
         }
     }
 
@@ -319,29 +336,45 @@ impl ParameterSweep {
         }
     }
 
-    pub(crate) fn on_report(&mut self, report: Report, now_ms: f64, out: &mut Outbox) {
-        // Ignores a report that was in flight when the sweep was stopped.
-        let Some(runs) = self.runs.as_mut().filter(|runs| runs.busy > 0) else { return };
-        runs.took_ms = now_ms - runs.began_ms;
-        match report {
-            Report::Job { job, outcome } => runs.results.add(job as usize, outcome),
-            Report::Done => {
-                runs.busy -= 1;
-                if runs.busy == 0 {
-                    let done = runs.results.done();
-                    out.announce(texts::runs_are_done(done));
-                    // Idle workers would keep their nodes' memories from the next job.
-                    if runs.sweep.scenario_of(0).protocol.script.is_some() {
-                        out.extend((0..WORKERS).map(|worker| Effect::Stop(JobQueue::Sweep(worker))));
-                    }
-                }
-            }
-            Report::Failed(why) => {
-                self.problem = why;
-                self.stop(out);
-            }
-            _ => {}
+    pub(crate) fn on_result(&mut self, job: &Job, result: &Result<Tried, Failure>) {
+        let Some(SweepRuns { results, queue: Some(queue), .. }) = &mut self.runs else { return };
+        for (number, _) in queue.requested.extract_if(.., |(_, requested)| requested == job) {
+            results.add(number, metrics(result));
         }
+    }
+
+    /// Requests more jobs before the workers run out of them, or ends the sweep.
+    pub(crate) fn advance(&mut self, workspace: &mut Workspace) {
+        let Some(runs) = &mut self.runs else { return };
+        let SweepRuns { sweep, results, queue: Some(queue), .. } = runs else { return };
+        runs.took_ms = workspace.clock.clock_ms - runs.began_ms;
+        let enough = BATCH * usize::from(queue.workers);
+        if queue.requested.len() <= enough && queue.next < sweep.jobs() {
+            while queue.requested.len() < 2 * enough && queue.next < sweep.jobs() {
+                let job =
+                    Job { variant: sweep.variant(queue.next), link: queue.link.clone(), plan: sweep.trial() };
+                match workspace.trials.find(&job) {
+                    Some(result) => results.add(queue.next, metrics(result)),
+                    None => queue.requested.push((queue.next, job)),
+                }
+                queue.next += 1;
+            }
+            let jobs = queue.requested.iter().map(|(_, job)| job);
+            workspace.trials.request(Requester::Sweep, jobs, queue.workers, &mut workspace.out);
+        }
+        if queue.requested.is_empty() {
+            workspace.out.announce(texts::runs_are_done(results.done()));
+            // Idle workers would keep their nodes' memories from the next job.
+            if sweep.scenario_of(0).protocol.script.is_some() {
+                workspace.trials.stop(Requester::Sweep, &mut workspace.out);
+            }
+            runs.queue = None;
+        }
+    }
+
+    pub(crate) fn on_failure(&mut self, workspace: &mut Workspace, problem: String) {
+        self.problem = problem;
+        self.stop(workspace);
     }
 
     /// Opens the run of a job at the instant that it was played to.
@@ -379,5 +412,13 @@ impl ParameterSweep {
         let also = EXTRA_MEASURES.into_iter().filter(|name| has(name)).map(str::to_owned);
         let measures = std::iter::once(self.measure.clone()).chain(also).collect();
         Ok(Plan { axes, seeds, until_ns: (seconds * 1e9) as u64, measures })
+    }
+}
+
+/// A run that couldn't start counts as one that stopped early.
+fn metrics(result: &Result<Tried, Failure>) -> NamedMetrics {
+    match result {
+        Ok(tried) => tried.named.clone(),
+        Err(_) => NamedMetrics { stopped: Some(texts::CANT_START.to_owned()), ..NamedMetrics::default() },
     }
 }

@@ -20,14 +20,14 @@ fn example(id: &str) -> Lab {
 fn start(lab: &mut Lab, id: &str) -> Sweep {
     let preset = presets::ALL.iter().find(|preset| preset.id == id).expect("it is a preset");
     lab.compare.sweep.choose_preset(&lab.workspace.runs[Side::A], preset);
-    lab.compare.sweep.start(&lab.workspace.runs[Side::A], 1, 0.0, &mut lab.workspace.out);
+    lab.compare.sweep.start(&mut lab.workspace, Side::A);
     assert_eq!(lab.compare.sweep.problem(), "", "{id} on {}", lab.run(Side::A).title());
     lab.compare.sweep.runs().expect("it has started").sweep.clone()
 }
 
 /// The chosen metric for each value of the parameter, with the first seed.
 fn curve(sweep: &Sweep) -> Vec<f64> {
-    let play = |job| sweep.begin(job)?.advance(sweep.plan(), u64::MAX)?.values[0];
+    let play = |job| sweep.play(job).ok()?.values[0];
     (0..sweep.cells()).map(|job| play(job).expect("it is measured")).collect()
 }
 
@@ -104,7 +104,7 @@ fn flat_throughput_is_explained_and_rises_with_a_capacity_and_shards() {
     lab.compare.sweep.set_capacity(run, preset);
     assert_eq!(lab.compare.sweep.capacity_remark(), None);
     lab.compare.sweep.fill(run, "sweep-seconds", "2".to_owned());
-    lab.compare.sweep.start(run, 1, 0.0, &mut lab.workspace.out);
+    lab.compare.sweep.start(&mut lab.workspace, Side::A);
     let rates = curve(&lab.compare.sweep.runs().expect("it has started").sweep);
     assert!(rates.len() == 6 && rates.windows(2).all(|pair| pair[1] > pair[0] + 100.0), "{rates:?}");
 }
@@ -121,8 +121,8 @@ fn a_sweep_reaches_the_last_step_unless_it_is_shortened() {
     lab.compare.sweep.fit(&run.session);
     assert_eq!(lab.compare.sweep.seconds(), "35");
     for (seconds, unplayed) in [("25", 0), ("24", 1)] {
-        lab.compare.sweep.fill(run, "sweep-seconds", seconds.to_owned());
-        lab.compare.sweep.start(run, 1, 0.0, &mut lab.workspace.out);
+        lab.compare.sweep.fill(&lab.workspace.runs[Side::A], "sweep-seconds", seconds.to_owned());
+        lab.compare.sweep.start(&mut lab.workspace, Side::A);
         assert_eq!(lab.compare.sweep.runs().expect("it has started").sweep.unplayed_steps(), unplayed);
     }
 }

@@ -6,6 +6,8 @@ texts! {
     runs_start(count) = "Starting {count} runs";
     runs_are_done(count) = "{count} runs finished";
     run_of_sweep(seed, values) = "Opened the run with seed {seed} and {values}.";
+    SETTINGS_APPLY_FROM_START = "The settings that were changed before the playhead apply from the start of each run.";
+    CANT_START = "it couldn’t be started.";
     CHOOSE_WHAT_TO_VARY = "choose a parameter to vary";
     too_many_lines(most, knob) = "the chart has room for {most} lines, so give at most {most} values of {knob}";
     not_a_number_of_seeds(found) = "expected a whole number of seeds, but found “{found}”";

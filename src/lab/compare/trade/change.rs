@@ -1,16 +1,16 @@
 //! Opens the table when the user changes the design in the sentence, in Settings or with the pinned slider. Unlike the rest of this folder, this code is in
 //! the first download, so it only notes the previous design.
 
+use netsplit_experiments::trial::Period;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::time::Time;
 
 use super::designs::{Designs, have_same_conditions};
-use super::trials::link_of;
 use super::{Trade, applies, period};
 use crate::design::setup::headline::Phrase;
 use crate::state::run::side::Side;
-use crate::state::worker::trial::Period;
+use crate::state::worker::trials::link_of;
 use crate::state::workspace::Workspace;
 
 /// The place where a change was made. The table's left column stays through repeated changes in one place.

@@ -1,5 +1,6 @@
 //! The two designs that the table compares. They stay the same through repairs, and any other event closes the table.
 
+use netsplit_experiments::trial::Period;
 use netsplit_scenario::model::{Client, Step, StepAction};
 use netsplit_scenario::{Scenario, link};
 use netsplit_sim::ids::NodeId;
@@ -7,11 +8,10 @@ use netsplit_sim::time::{Span, Time};
 
 use super::offer::Goal;
 use super::period;
-use super::trials::link_of;
 use super::{Source, headings};
 use crate::state::run::Run;
 use crate::state::run::account::incident::ChangeKind;
-use crate::state::worker::trial::Period;
+use crate::state::worker::trials::link_of;
 
 /// A link's period may end this long after its moment.
 const LOOK_AHEAD: Span = Span::from_s(3_600);
@@ -116,7 +116,7 @@ impl Designs {
                 self.previous = latest.clone();
             }
             self.prepared =
-                Some((link_of(self.previous.clone())?, headings.unwrap_or_else(headings::unnamed)));
+                Some((link_of(self.previous.clone()).ok()?, headings.unwrap_or_else(headings::unnamed)));
         }
         self.prepared.as_ref()
     }

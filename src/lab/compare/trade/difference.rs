@@ -1,17 +1,13 @@
-//! Decides which differences between two trials are real, and puts each into words. The table, the headline and the button's
+//! Finds the gains and the prices of a design with [`Quantity::differs`], and puts each into words. The table, the headline and the button's
 //! small line all ask here, so they can't disagree.
+
+use netsplit_experiments::trial::{Latency, Totals};
+use netsplit_scenario::metrics::difference::Quantity;
 
 use super::texts;
 use crate::state::run::time_scale::{milliseconds, whole_percent};
-use crate::state::worker::trial::{Latency, Outcome, Totals};
+use crate::state::worker::tried::Tried;
 use crate::units;
-
-/// A smaller relative change of a time or of throughput is noise.
-const NOISE: f64 = 0.1;
-/// With full queues, another seed alone changes a time by a fifth.
-const NOISE_UNDER_OVERLOAD: f64 = 0.25;
-/// The network's jitter can explain a smaller change.
-const NOISE_MS: f64 = 0.3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Measure {
@@ -37,8 +33,8 @@ pub(super) enum Effect {
 /// The outcomes of two designs in the same period.
 #[derive(Clone, Copy)]
 pub(super) struct Pair<'a> {
-    pub(super) before: &'a Outcome,
-    pub(super) after: &'a Outcome,
+    pub(super) before: &'a Tried,
+    pub(super) after: &'a Tried,
 }
 
 fn lower_is_better<T: PartialOrd>([old, new]: [T; 2], is_real: bool) -> Option<Effect> {
@@ -46,11 +42,11 @@ fn lower_is_better<T: PartialOrd>([old, new]: [T; 2], is_real: bool) -> Option<E
 }
 
 impl<'a> Pair<'a> {
-    pub(super) fn of([before, after]: &'a [Outcome; 2]) -> Self {
+    pub(super) fn of([before, after]: &'a [Tried; 2]) -> Self {
         Self { before, after }
     }
 
-    pub(super) fn both<T>(self, of: impl Fn(&Outcome) -> T) -> [T; 2] {
+    pub(super) fn both<T>(self, of: impl Fn(&Tried) -> T) -> [T; 2] {
         [of(self.before), of(self.after)]
     }
 
@@ -59,16 +55,18 @@ impl<'a> Pair<'a> {
     }
 
     pub(super) fn has_incident(self) -> bool {
-        self.before.has_incident || self.after.has_incident
+        self.before.screen.has_incident || self.after.screen.has_incident
     }
 
     fn is_overloaded(self) -> bool {
-        self.before.is_overloaded || self.after.is_overloaded
+        self.before.screen.is_overloaded || self.after.screen.is_overloaded
     }
 
     /// Whether nodes were added, and both designs serve all that they can.
     pub(super) fn shows_growth(self) -> bool {
-        self.after.nodes > self.before.nodes && self.before.is_overloaded && self.after.is_overloaded
+        self.after.nodes > self.before.nodes
+            && self.before.screen.is_overloaded
+            && self.after.screen.is_overloaded
     }
 
     /// Whether the table shows it. The headline names nothing else, apart from guarantees.
@@ -103,9 +101,9 @@ impl<'a> Pair<'a> {
         Some([old?, new?])
     }
 
-    pub(super) fn times_differ(self, [old, new]: [f64; 2]) -> bool {
-        let noise = if self.is_overloaded() { NOISE_UNDER_OVERLOAD } else { NOISE };
-        (new - old).abs() > (noise * old).max(NOISE_MS)
+    pub(super) fn times_differ(self, times: [f64; 2]) -> bool {
+        if self.is_overloaded() { Quantity::MillisecondsUnderOverload } else { Quantity::Milliseconds }
+            .differs(times)
     }
 
     /// The times of writes and of reads, with the larger real change first.
@@ -123,16 +121,14 @@ impl<'a> Pair<'a> {
         }
     }
 
-    /// Counts of rare events vary like a Poisson variable, so they have to differ by two standard deviations. But a zero that
-    /// the design guarantees isn't luck.
+    /// A zero that the design guarantees isn't luck, however small the other count is.
     fn count_effect(self, counts: [usize; 2], is_guaranteed: [bool; 2]) -> Option<Effect> {
-        let [old, new] = counts.map(|count| count as f64);
-        let is_real = (new - old).abs() > 2.0 * libm::sqrt(old + new)
+        let is_real = Quantity::Events.differs(counts.map(|count| count as f64))
             || counts
                 .into_iter()
                 .zip(is_guaranteed)
                 .any(|(count, is_guaranteed)| count == 0 && is_guaranteed)
-            || !self.after.has_workload;
+            || !self.after.screen.has_workload;
         lower_is_better(counts, is_real)
     }
 
@@ -146,7 +142,10 @@ impl<'a> Pair<'a> {
             Measure::Failed => {
                 let failed = self.totals(|totals| totals.failed);
                 // A client that a fault blocks for good is no chance, however few requests it sends.
-                let blocked = lower_is_better(self.both(Outcome::unserved_clients), self.has_incident());
+                let blocked = lower_is_better(
+                    self.both(|outcome| outcome.screen.unserved_clients()),
+                    self.has_incident(),
+                );
                 self.count_effect(failed, [false; 2])
                     .or(blocked.filter(|effect| lower_is_better(failed, true) == Some(*effect)))
             }
@@ -156,7 +155,7 @@ impl<'a> Pair<'a> {
             }
             Measure::Throughput => {
                 let [old, new] = self.both(|outcome| outcome.throughput);
-                lower_is_better([new, old], (new - old).abs() > NOISE * old)
+                lower_is_better([new, old], Quantity::Amount.differs([old, new]))
             }
             Measure::WriteTime | Measure::ReadTime | Measure::VisibleTime => {
                 let times = self.times(measure)?;
@@ -225,7 +224,7 @@ impl<'a> Pair<'a> {
             }
             Measure::Failed => change(texts::FAILED_REQUESTS, self.totals(|totals| totals.failed)),
             Measure::Stale => match self.totals(Totals::stale_reads) {
-                stale if is_new(stale) && self.after.has_workload => {
+                stale if is_new(stale) && self.after.screen.has_workload => {
                     texts::are_stale(whole_percent(stale[1] as f64 / self.after.totals().reads as f64))
                 }
                 stale => change(texts::STALE_READS, stale),

@@ -1,18 +1,19 @@
 //! Measures the effect of a drag by trying the run with it and without it. The meters' windows are too short to tell whether stale
 //! reads have changed, and a paused run has no measurement at all.
 
+use netsplit_experiments::trial::Period;
 use netsplit_scenario::model::{Lock, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
 use super::difference::{Effect, Measure, Pair};
-use super::period;
-use super::trials::{Trials, link_of};
-use crate::state::page::outbox::Outbox;
+use super::{period, trials};
 use crate::state::run::Run;
 use crate::state::run::changes::is_change;
-use crate::state::worker::trial::{Outcome, Period};
+use crate::state::worker::trials::link_of;
+use crate::state::worker::tried::Tried;
+use crate::state::workspace::Workspace;
 
 pub(super) struct Drag {
     pub(super) changed: Time,
@@ -20,7 +21,7 @@ pub(super) struct Drag {
     /// The link of the run without the drag.
     without: String,
     /// Without the drag, and with it.
-    outcomes: Option<Vec<Option<Outcome>>>,
+    outcomes: Option<Vec<Option<Tried>>>,
 }
 
 fn is_move(action: &StepAction) -> bool {
@@ -45,7 +46,12 @@ impl Drag {
         let (mut without, changed) = (run.session.scenario().clone(), period::changed(run));
         let first = run.account.windows.before.map_or(Time::ZERO, |before| before.to);
         without.script.retain(|step| !is_move(&step.action) || step.at < first || step.at > changed);
-        Some(Self { changed, period: period::after_change(run)?, without: link_of(without)?, outcomes: None })
+        Some(Self {
+            changed,
+            period: period::after_change(run)?,
+            without: link_of(without).ok()?,
+            outcomes: None,
+        })
     }
 
     pub(super) fn is_done(&self) -> bool {
@@ -53,8 +59,8 @@ impl Drag {
     }
 
     /// `current` is the link of the open run.
-    pub(super) fn advance(&mut self, current: &str, trials: &mut Trials, out: &mut Outbox) {
-        self.outcomes = trials.outcomes(&[&self.without, current], self.period, out);
+    pub(super) fn advance(&mut self, workspace: &mut Workspace, current: &str) {
+        self.outcomes = trials::outcomes(workspace, &[&self.without, current], self.period);
     }
 
     pub(super) fn pair(&self) -> Option<Pair<'_>> {

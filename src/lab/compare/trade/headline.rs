@@ -73,12 +73,14 @@ fn good_news(run: &Run, pair: Pair<'_>, gain: Measure) -> Option<&'static str> {
         // A loss that needs the trial's repair was never on the screen.
         Measure::Lost => (
             totals.lost() == 0
-                && pair.before.worst <= Consequence::Overwrite
+                && pair.before.screen.worst <= Consequence::Overwrite
                 && run.account.worst() > Consequence::Overwrite,
             texts::NOTHING_IS_LOST,
         ),
         Measure::Failed => (
-            pair.before.unserved_clients() > 0 && pair.after.unserved_clients() == 0 && serves_everyone(run),
+            pair.before.screen.unserved_clients() > 0
+                && pair.after.screen.unserved_clients() == 0
+                && serves_everyone(run),
             status_texts::SERVED,
         ),
         Measure::Stale => (totals.stale == Some(0) && has_fresh_reads(run), texts::FRESH),
@@ -102,7 +104,7 @@ fn verdict(run: &Run, pair: Pair<'_>, goal: Option<Goal>, live: Status) -> Headl
             .into_iter()
             .chain(prices.iter().filter(|price| **price == Measure::Replicas && Some(*price) != other));
         let more: Vec<String> = named.map(|price| sentence(&pair.clause(*price))).collect();
-        let text = match run.overload().filter(|_| pair.before.is_overloaded) {
+        let text = match run.overload().filter(|_| pair.before.screen.is_overloaded) {
             Some(overload) => texts::still_overloaded(overload.reason),
             None => live.text.clone(),
         };
@@ -168,7 +170,7 @@ fn explanation(live: &Status) -> &str {
 
 /// The worst price with the cause that its trial has found, or else followed by `explanation`.
 fn price_with_cause(pair: Pair<'_>, prices: &[Measure], explanation: &str) -> String {
-    let stale_cause = pair.after.stale_cause.and_then(|cause| match cause {
+    let stale_cause = pair.after.screen.stale_cause.and_then(|cause| match cause {
         StaleCause::Cache => Some(texts::BECAUSE_OF_CACHE),
         StaleCause::Lag => Some(texts::BECAUSE_OF_LAG),
         StaleCause::Loss | StaleCause::Script => None,

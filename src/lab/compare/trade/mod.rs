@@ -21,6 +21,8 @@ pub(crate) mod tests;
 mod texts;
 mod trials;
 
+use netsplit_experiments::trial::Period;
+
 use crate::state::page::effect::Effect;
 use crate::state::page::outbox::Tone;
 use crate::state::page::panels::Panel;
@@ -28,16 +30,15 @@ use crate::state::page::suffix::{self, Suffix};
 use crate::state::run::Run;
 use crate::state::run::account::Consequence;
 use crate::state::run::side::Side;
-use crate::state::worker::Report;
-use crate::state::worker::trial::Period;
+use crate::state::worker::trials::link_of;
 use crate::state::workspace::Workspace;
 pub(crate) use change::{Source, can_compare};
 use designs::Designs;
 use drag::Drag;
 use offer::{Command, Goal, Offer};
+pub(crate) use period::is_steady;
 use search::{Search, Situation};
 use table::Shown;
-use trials::{Trials, link_of};
 
 /// The table's parts of a link that has been opened, until the run has reached the link's moment.
 struct Linked {
@@ -56,7 +57,8 @@ pub struct Look {
 
 #[derive(Default)]
 pub struct Trade {
-    trials: Trials,
+    /// Whether a worker has failed since the run last changed. No trial starts meanwhile.
+    has_failed: bool,
     /// The edit revision that the following fields belong to.
     revision: Option<u64>,
     /// The account's snapshot that was looked at last, and whether a setting was pinned then.
@@ -85,10 +87,6 @@ fn applies(workspace: &Workspace) -> bool {
 }
 
 impl Trade {
-    pub(crate) fn new(cores: u8) -> Self {
-        Self { trials: Trials::new(cores), ..Self::default() }
-    }
-
     pub fn offer(&self) -> Option<&Offer> {
         self.offer.as_ref()
     }
@@ -144,21 +142,20 @@ impl Trade {
     /// Whether it needs more frames, even if the run is paused.
     pub(crate) fn is_preparing(&self) -> bool {
         !self.awaits_table()
-            && !self.trials.has_failed
+            && !self.has_failed
             && self.drag.as_ref().is_none_or(Drag::is_done)
             && self.search.as_ref().is_some_and(Search::is_preparing)
     }
 
     /// Call it when the run has been replaced.
     pub(crate) fn reset(&mut self) {
-        *self = Self { trials: std::mem::take(&mut self.trials), ..Self::default() };
+        *self = Self::default();
     }
 
     /// Drops everything that was about the run before an edit, apart from the table.
     fn forget_run(&mut self, revision: u64) {
         let (designs, shown) = (self.designs.take(), self.shown.take());
         self.reset();
-        self.trials.has_failed = false;
         self.revision = Some(revision);
         self.shown = shown.filter(|_| designs.is_some());
         self.designs = designs;
@@ -280,10 +277,11 @@ impl Trade {
         }
         // The playhead may never get to the table's period.
         let measured = self.shown.as_ref().filter(|_| !self.awaits_table()).map(|shown| &shown.outcomes[1]);
-        if measured.is_some_and(|outcome| !outcome.has_incident && outcome.totals().stale_reads() > 0) {
+        if measured.is_some_and(|outcome| !outcome.screen.has_incident && outcome.totals().stale_reads() > 0)
+        {
             goals.push(Goal::Freshness);
         }
-        if measured.is_some_and(|outcome| outcome.is_overloaded) && !offer::has_fault(run) {
+        if measured.is_some_and(|outcome| outcome.screen.is_overloaded) && !offer::has_fault(run) {
             goals.insert(0, Goal::Throughput);
         }
         goals
@@ -305,18 +303,18 @@ impl Trade {
             self.link.get_or_insert_with(|| link_of(run.session.scenario().clone()).unwrap_or_default());
         if awaits_table {
             self.measure_designs(workspace)
-        } else if self.trials.has_failed {
+        } else if self.has_failed {
             // The user hasn't asked for these trials, so there is no notice.
             self.accepted = None;
             false
         } else if let Some(drag) = drag {
-            drag.advance(link, &mut self.trials, &mut workspace.out);
+            drag.advance(workspace, link);
             drag.is_done()
         } else if let Some(search) = search {
-            search.advance(workspace, link, &mut self.trials);
+            search.advance(workspace, link);
             search.is_done()
         } else {
-            period::of(run).and_then(|period| self.trials.outcomes(&[link], period, &mut workspace.out));
+            period::of(run).and_then(|period| trials::outcomes(workspace, &[link], period));
             false
         }
     }
@@ -326,8 +324,10 @@ impl Trade {
         let Some((designs, link)) = self.designs.as_mut().zip(self.link.as_ref()) else { return false };
         let period = designs.period;
         let (code, headings) = designs.prepare().cloned().unwrap_or_default();
-        let problem = match self.trials.outcomes(&[&code, link], period, &mut workspace.out).as_deref() {
-            None if !self.trials.has_failed => return false,
+        let outcomes =
+            if self.has_failed { None } else { trials::outcomes(workspace, &[&code, link], period) };
+        let problem = match outcomes.as_deref() {
+            None if !self.has_failed => return false,
             None => Some(texts::NO_WORKER),
             Some([Some(before), Some(after)]) if before.totals().requests + after.totals().requests == 0 => {
                 None
@@ -344,9 +344,8 @@ impl Trade {
         true
     }
 
-    /// The next frame uses the results.
-    pub(crate) fn on_report(&mut self, worker: u8, report: Report) {
-        self.trials.on_report(worker, report);
+    pub(crate) fn on_failure(&mut self) {
+        self.has_failed = true;
     }
 
     /// Performs the offer, as one step of undo. Returns the table's period, if the run has another design now.

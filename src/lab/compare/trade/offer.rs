@@ -1,5 +1,6 @@
 //! Chooses the best remedy that has met a goal in its trial, and states its gain and its price.
 
+use netsplit_experiments::trial::Period;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Status;
@@ -16,7 +17,7 @@ use crate::state::run::Run;
 use crate::state::run::account::Consequence;
 use crate::state::run::causes::faults::Faults;
 use crate::state::run::side::Side;
-use crate::state::worker::trial::{Outcome, Period};
+use crate::state::worker::tried::Tried;
 use crate::state::workspace::Workspace;
 use crate::units;
 
@@ -104,23 +105,28 @@ impl Goal {
     fn is_met(self, remedy: &Remedy, pair: Pair<'_>, has_fault: bool) -> bool {
         let Pair { before, after } = pair;
         let (old, new) = (before.totals(), after.totals());
-        let is_unserved = |outcome: &Outcome, client: &ClientId| outcome.clients[client.index()].is_unserved;
+        let is_unserved =
+            |outcome: &Tried, client: &ClientId| outcome.screen.clients[client.index()].is_unserved;
         match (self, remedy) {
             (_, Remedy::NoPreVote(_)) => false,
-            (_, Remedy::Mode(_)) if after.is_overkill => false,
+            (_, Remedy::Mode(_)) if after.screen.is_overkill => false,
             // Only a fault forces a choice between availability and the other goals. Otherwise the button would alternate.
             _ if self.gain(pair).is_none() || new.failed > old.failed && !has_fault => false,
             (Self::Availability, Remedy::ClientFailover(clients)) => {
                 clients.iter().any(|one| is_unserved(before, one))
                     && !clients.iter().any(|one| is_unserved(after, one))
             }
-            (Self::Availability, _) => before.unserved_clients() > 0 && after.unserved_clients() == 0,
+            (Self::Availability, _) => {
+                before.screen.unserved_clients() > 0 && after.screen.unserved_clients() == 0
+            }
             (Self::Freshness, Remedy::Mode(_)) => new.stale == Some(0) && after.keeps_reads_fresh,
             (Self::Durability, Remedy::Mode(_)) => {
                 old.lost() > old.raced && new.lost() == 0 && after.keeps_writes
             }
             // With a hot key, shards would only serve more of the other keys.
-            (Self::Throughput, Remedy::Scale { .. }) => before.is_overloaded && !before.has_hot_key,
+            (Self::Throughput, Remedy::Scale { .. }) => {
+                before.screen.is_overloaded && !before.screen.has_hot_key
+            }
             (Self::Speed, Remedy::Mode(_)) => total_ms(after) < total_ms(before),
             _ => false,
         }
@@ -133,10 +139,10 @@ pub(super) fn has_fault(run: &Run) -> bool {
     run.incident().start().is_some() || Faults::during(run, now, now).start().is_some()
 }
 
-type Candidate<'a> = (&'a Remedy, &'a Outcome);
+type Candidate<'a> = (&'a Remedy, &'a Tried);
 
 /// The time of a read plus that of a write.
-fn total_ms(outcome: &Outcome) -> f64 {
+fn total_ms(outcome: &Tried) -> f64 {
     let totals = outcome.totals();
     totals.write_latency.ms.unwrap_or(0.0) + totals.read_latency.ms.unwrap_or(0.0)
 }
@@ -151,8 +157,9 @@ fn preference(remedy: &Remedy) -> Option<usize> {
 fn best(mut candidates: Vec<Candidate<'_>>, has_fault: bool) -> Option<Candidate<'_>> {
     if has_fault {
         return candidates.into_iter().min_by_key(|(remedy, outcome)| {
-            let affected = outcome.clients.iter().filter(|client| client.is_affected).count();
-            preference(remedy).map(|preference| (std::cmp::Reverse(outcome.worst), affected, preference))
+            let affected = outcome.screen.clients.iter().filter(|client| client.is_affected).count();
+            preference(remedy)
+                .map(|preference| (std::cmp::Reverse(outcome.screen.worst), affected, preference))
         });
     }
     let (_, fastest) = *candidates.iter().min_by(|a, b| total_ms(a.1).total_cmp(&total_ms(b.1)))?;
@@ -175,7 +182,7 @@ fn serves_most<'a>(candidates: &[Candidate<'a>]) -> Option<Candidate<'a>> {
 pub(super) fn choose(
     workspace: &Workspace,
     goals: &[Goal],
-    current: &Outcome,
+    current: &Tried,
     others: &[Candidate<'_>],
 ) -> Option<Offer> {
     let run = &workspace.runs[Side::A];
@@ -188,11 +195,13 @@ pub(super) fn choose(
         Some((Some(*goal), best?))
     });
     let shows_harm = |(remedy, outcome): &&Candidate<'_>| {
-        matches!(remedy, Remedy::NoPreVote(_)) && current.takeovers == 0 && outcome.takeovers > 0
+        matches!(remedy, Remedy::NoPreVote(_))
+            && current.screen.takeovers == 0
+            && outcome.screen.takeovers > 0
     };
     let Some((goal, (remedy, outcome))) = best.or_else(|| Some((None, *others.iter().find(shows_harm)?)))
     else {
-        let is_masked = current.worst.min(run.account.worst()) >= Consequence::Pause;
+        let is_masked = current.screen.worst.min(run.account.worst()) >= Consequence::Pause;
         return cut_off(run).filter(|_| is_masked && workspace.page.assignment().is_none());
     };
     let label = goal.map_or(texts::REPLAY_WITHOUT_PRE_VOTE, Goal::label).to_owned();
@@ -221,8 +230,8 @@ pub(super) fn choose(
     })
 }
 
-fn let_use(run: &Run, clients: &[ClientId], outcome: &Outcome) -> String {
-    let server = |client: &ClientId| outcome.clients[client.index()].server.as_deref();
+fn let_use(run: &Run, clients: &[ClientId], outcome: &Tried) -> String {
+    let server = |client: &ClientId| outcome.screen.clients[client.index()].server.as_deref();
     let shared =
         server(&clients[0]).filter(|first| clients.iter().all(|client| server(client) == Some(first)));
     let who = match clients {

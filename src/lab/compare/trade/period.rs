@@ -1,13 +1,14 @@
 //! Chooses the period in which designs are measured. It ends before the script's next change, because a design mustn't get the
 //! credit for a later restart.
 
+use netsplit_experiments::trial::Period;
+use netsplit_scenario::Scenario;
 use netsplit_scenario::metrics::meters::DEADLINE;
 use netsplit_scenario::model::Step;
 use netsplit_sim::time::{Span, Time};
 
 use crate::state::run::Run;
 use crate::state::run::changes::is_change;
-use crate::state::worker::trial::Period;
 
 /// An incident's period lasts this long after its last change, or less in a fast-paced run.
 const AFTER_INCIDENT: Span = Span::from_s(5);
@@ -17,6 +18,12 @@ const LONGEST: Span = Span::from_s(15);
 /// A steady period starts this long after the last change, when queues and caches have filled.
 const SETTLING: Span = Span::from_s(2);
 const STEADY: Span = Span::from_s(10);
+
+/// Whether a period includes neither the run's start nor a change, so that a replay would have nothing to show.
+pub(crate) fn is_steady(period: Period, scenario: &Scenario) -> bool {
+    period.from_ns > 0
+        && !scenario.script.iter().any(|step| is_change(&step.action) && period.sent().contains(step.at))
+}
 
 fn past_and_future(run: &Run) -> (&[Step], &[Step]) {
     let script = &run.session.scenario().script;

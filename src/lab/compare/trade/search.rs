@@ -1,16 +1,17 @@
 //! The search for an offer: which remedies to try, and their outcomes.
 
+use netsplit_experiments::trial::Period;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::time::Time;
 
 use super::offer::{self, Goal, Offer};
 use super::remedy::{self, Remedy};
-use super::trials::{Trials, link_of};
-use super::{period, texts};
+use super::{period, texts, trials};
 use crate::state::page::outbox::Tone;
 use crate::state::run::account::incident::ChangeKind;
 use crate::state::run::side::Side;
-use crate::state::worker::trial::{Outcome, Period};
+use crate::state::worker::trials::link_of;
+use crate::state::worker::tried::Tried;
 use crate::state::workspace::Workspace;
 
 /// The inputs of a search.
@@ -65,7 +66,7 @@ pub(super) struct Search {
     /// The link of the open run with the keys that the remedies add, if they are about scale.
     baseline: Option<String>,
     /// Of the open run, and of each of `remedies`.
-    outcomes: Option<Vec<Option<Outcome>>>,
+    outcomes: Option<Vec<Option<Tried>>>,
 }
 
 impl Search {
@@ -84,15 +85,15 @@ impl Search {
     }
 
     /// Does one frame's work. `current` is the link of the open run.
-    pub(super) fn advance(&mut self, workspace: &mut Workspace, current: &str, trials: &mut Trials) {
+    pub(super) fn advance(&mut self, workspace: &mut Workspace, current: &str) {
         if let Some(remedy) = self.waiting.pop()
             && let Some(scenario) = remedy.scenario(workspace)
         {
             if matches!(remedy, Remedy::Scale { .. }) && self.baseline.is_none() {
                 self.baseline =
-                    link_of(remedy.baseline(workspace.runs[Side::A].session.scenario(), &scenario));
+                    link_of(remedy.baseline(workspace.runs[Side::A].session.scenario(), &scenario)).ok();
             }
-            self.remedies.extend(link_of(scenario).map(|link| (remedy, link)));
+            self.remedies.extend(link_of(scenario).ok().map(|link| (remedy, link)));
         }
         if self.waiting.is_empty() && self.remedies.is_empty() {
             self.waiting = std::mem::take(&mut self.more_nodes);
@@ -101,7 +102,7 @@ impl Search {
             let others = self.remedies.iter().map(|(_, link)| link.as_str());
             let links: Vec<&str> =
                 [self.baseline.as_deref().unwrap_or(current)].into_iter().chain(others).collect();
-            self.outcomes = trials.outcomes(&links, self.situation.period, &mut workspace.out);
+            self.outcomes = trials::outcomes(workspace, &links, self.situation.period);
         }
         if self.baseline.is_some() {
             self.end_round(workspace);
@@ -112,7 +113,9 @@ impl Search {
     fn end_round(&mut self, workspace: &mut Workspace) {
         let has_no_offer = || self.offer(workspace, &[Goal::Throughput]).is_none();
         let Some(outcomes) = self.outcomes.as_ref().filter(|_| has_no_offer()) else { return };
-        if outcomes[0].as_ref().is_some_and(|current| current.is_overloaded) && !self.more_nodes.is_empty() {
+        if outcomes[0].as_ref().is_some_and(|current| current.screen.is_overloaded)
+            && !self.more_nodes.is_empty()
+        {
             (self.waiting, self.outcomes) = (std::mem::take(&mut self.more_nodes), None);
         } else if outcomes.iter().any(Option::is_none) {
             workspace.out.notify(Tone::Plain, texts::CANT_TRY_SCALING);

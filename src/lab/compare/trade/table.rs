@@ -1,11 +1,13 @@
 //! The table of the previous design and the current one. During an incident's replay, it counts up to the playhead.
 
+use netsplit_experiments::trial::{Latency, Period, Totals};
+
 use super::difference::{Measure, Pair};
 use super::{Trade, choice, offer, texts};
 use crate::results::meters::numbers::Tone;
 use crate::state::run::Run;
 use crate::state::run::time_scale::milliseconds;
-use crate::state::worker::trial::{Latency, Outcome, Period, Totals};
+use crate::state::worker::tried::Tried;
 use crate::units;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -48,7 +50,7 @@ pub struct Table {
 /// The measured contents of the table.
 pub(super) struct Shown {
     /// Of the previous design and of the current one.
-    pub(super) outcomes: [Outcome; 2],
+    pub(super) outcomes: [Tried; 2],
     pub(super) headings: [String; 2],
 }
 
@@ -135,7 +137,7 @@ fn title(pair: Pair<'_>, measure: Measure) -> (&'static str, &'static str, Strin
     (id, title, subtitle.to_owned())
 }
 
-fn cell(pair: Pair<'_>, measure: Measure, outcome: &Outcome, totals: Totals, is_counting: bool) -> Cell {
+fn cell(pair: Pair<'_>, measure: Measure, outcome: &Tried, totals: Totals, is_counting: bool) -> Cell {
     let out_of = |all: usize| texts::out_of(units::grouped(all as f64));
     match measure {
         Measure::Throughput => {

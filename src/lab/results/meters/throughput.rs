@@ -3,10 +3,10 @@
 use std::fmt::Write;
 
 use netsplit_scenario::describe::round::round_up;
+use netsplit_scenario::metrics::meters::throughput::Throughput;
 use netsplit_scenario::metrics::meters::{DEADLINE, Estimate, Window};
 use netsplit_scenario::model::Node;
 use netsplit_shards::load::capacity;
-use netsplit_shards::load::throughput::Throughput;
 use netsplit_sim::time::{Span, Time};
 
 use super::numbers::{Headline, Kind, Number, Tone};

@@ -3,8 +3,8 @@
 //!
 //! The usual availability counts a refused request only once it is overdue, so it would lag behind the rates.
 
+use netsplit_scenario::metrics::meters::throughput::{Throughput, Timeliness};
 use netsplit_scenario::metrics::meters::{DEADLINE, Estimate, Request, Window};
-use netsplit_shards::load::throughput::{Throughput, Timeliness};
 use netsplit_sim::time::Span;
 
 use super::numbers::{Headline, Kind, Number, Tone, culprit};

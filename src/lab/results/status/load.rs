@@ -1,10 +1,10 @@
 //! Says what limits throughput, and whether adding a node has helped.
 
 use netsplit_scenario::metrics::meters::Window;
+use netsplit_scenario::metrics::meters::throughput::Throughput;
 use netsplit_scenario::model::StepAction;
 use netsplit_shards::load::bottleneck::Bottleneck;
 use netsplit_shards::load::bottleneck::Cause;
-use netsplit_shards::load::throughput::Throughput;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::NodeId;
 

@@ -289,17 +289,18 @@ fn a_worker_finds_the_lines_of_an_event_until_the_run_changes() {
 #[ignore = "needs Node"]
 fn a_sweep_of_many_scripted_nodes_uses_fewer_workers_and_reports_errors() {
     let mut lab = open("throw new Error('oops');", 0);
+    lab.workspace.trials = crate::state::worker::trials::Trials::new(8);
     let mut start = |nodes: &str| {
         lab.dispatch(To::A, &|lab, side| {
             let run = &lab.workspace.runs[side];
             for (field, text) in [("sweep-knob", "nodes"), ("sweep-values", nodes), ("sweep-seeds", "8")] {
                 lab.compare.sweep.fill(run, field, text.to_owned());
             }
-            lab.compare.sweep.start(run, 8, 0.0, &mut lab.workspace.out);
+            lab.compare.sweep.start(&mut lab.workspace, side);
         })
         .into_iter()
         .filter_map(|effect| match effect {
-            Effect::Work(JobQueue::Sweep(_), task) => Some(task),
+            Effect::Work(JobQueue::Trials(_), task) => Some(task),
             _ => None,
         })
         .collect::<Vec<_>>()
@@ -308,7 +309,7 @@ fn a_sweep_of_many_scripted_nodes_uses_fewer_workers_and_reports_errors() {
     let mut tasks = start("3");
     assert_eq!(tasks.len(), 8);
     for report in work(tasks.remove(0)) {
-        lab.on_report(JobQueue::Sweep(0), report);
+        lab.on_report(JobQueue::Trials(0), report);
     }
     let runs = lab.compare.sweep.runs().expect("it has started");
     let warning = runs.results.stop_warning(&runs.sweep, 0).expect("a run failed");

@@ -6,9 +6,10 @@
 pub mod jobs;
 mod scripts;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod texts;
-pub mod trial;
+pub mod trials;
+pub mod tried;
 
 use std::collections::VecDeque;
 
@@ -19,48 +20,35 @@ use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
-use netsplit_experiments::all_modes;
 use netsplit_experiments::fault_search::{self, FaultSearcher, SearchOptions, SearchResult, Tally};
 use netsplit_experiments::history_check::{
     self, AmbiguousTable, CheckedHistory, CheckerResult, ExportedFile, Unopened,
 };
 use netsplit_experiments::literature::{self, Effort, Figure};
 use netsplit_experiments::real_systems::{self, Comparison};
-use netsplit_experiments::sweep::{Outcome, Plan, Run, Sweep};
+use netsplit_experiments::trial::Failure;
+use netsplit_gradebook::assignment::Assignment;
 use netsplit_gradebook::assignment::marks::{Mark, Marker};
 use netsplit_gradebook::assignment::solutions::{Solution, Testing};
 use netsplit_gradebook::assignment::token::Token;
-use netsplit_gradebook::assignment::{Assignment, open};
 
 use crate::state::on_demand::has_scripting;
 use crate::state::run::script::budget;
 pub use scripts::{LINE_EVENTS, ScriptLines, TurnEffect};
-use trial::{Period, Trials};
+use trials::Requester;
+use tried::{Job, JobState, RunningJob, Tried};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Task {
-    /// Runs every `of`-th job of a sweep, starting with `first`.
-    Sweep {
-        link: String,
-        plan: Plan,
-        first: u32,
-        of: u32,
-    },
     Measure {
         group: String,
         effort: Effort,
     },
     CompareRealSystems,
-    /// Fills the table of all modes. Each report includes `round`.
-    CompareModes {
-        round: u32,
-        link: String,
-        cuts_off_leader: bool,
-    },
-    /// Plays each link through the same period.
+    /// Plays these trials, one after the other.
     Try {
-        links: Vec<String>,
-        period: Period,
+        requester: Requester,
+        jobs: Vec<Job>,
     },
     /// Checks a run against every consistency model, up to an instant.
     Judge {
@@ -113,20 +101,8 @@ pub enum Task {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Report {
-    Job {
-        job: u32,
-        outcome: Outcome,
-    },
     Figures(Vec<Figure>),
-    /// The rows so far.
-    Modes {
-        round: u32,
-        table: Box<all_modes::Table>,
-    },
-    Tried {
-        period: Period,
-        outcomes: Vec<trial::Tried>,
-    },
+    Tried(Box<(Job, Result<Tried, Failure>)>),
     RealSystems(Box<Comparison>),
     Judged {
         until_ns: u64,
@@ -185,15 +161,11 @@ pub struct Worker {
     /// The run that was checked last, with its link. It is kept because the next task is usually the same run
     /// a little later.
     judged: Option<(String, Session)>,
-    /// The latest table of all modes. The next one reuses its runs.
-    modes: Option<all_modes::Comparison>,
 }
 
 enum ActiveTask {
-    Sweep { sweep: Box<Sweep>, jobs: VecDeque<u32>, run: Option<(u32, Box<Run>)> },
     Measure(String, Effort),
-    CompareModes { round: u32 },
-    Try(Box<Trials>),
+    Try { running: Option<Box<RunningJob>>, waiting: VecDeque<Job> },
     CompareRealSystems,
     Judge { link: String, until: Time },
     Export { session: Box<Session>, until: Time, format: String },
@@ -216,15 +188,6 @@ impl Worker {
             return;
         }
         self.task = Some(match task {
-            Task::Sweep { link, plan, first, of } => {
-                match open(&link).and_then(|scenario| Sweep::new(scenario, plan)) {
-                    Err(problem) => ActiveTask::Fail(problem),
-                    Ok(sweep) => {
-                        let jobs = (first..sweep.jobs() as u32).step_by(of.max(1) as usize).collect();
-                        ActiveTask::Sweep { sweep: Box::new(sweep), jobs, run: None }
-                    }
-                }
-            }
             Task::Mark { round, assignment, answers } => {
                 Marker::new(assignment).map_or_else(ActiveTask::Fail, |marker| ActiveTask::Mark {
                     round,
@@ -248,14 +211,7 @@ impl Worker {
             Task::FindLines { request, link, until_ns } => {
                 ActiveTask::FindLines { request, link, until: Time(until_ns) }
             }
-            Task::CompareModes { round, link, cuts_off_leader } => {
-                open(&link).map_or_else(ActiveTask::Fail, |scenario| {
-                    self.modes =
-                        Some(all_modes::Comparison::new(&scenario, cuts_off_leader).after(self.modes.take()));
-                    ActiveTask::CompareModes { round }
-                })
-            }
-            Task::Try { links, period } => ActiveTask::Try(Trials::new(links, period).into()),
+            Task::Try { jobs, .. } => ActiveTask::Try { running: None, waiting: jobs.into() },
             Task::CompareRealSystems => ActiveTask::CompareRealSystems,
             Task::Judge { link, until_ns } => ActiveTask::Judge { link, until: Time(until_ns) },
             Task::Export { link, until_ns, format } => match begin(&link) {
@@ -309,14 +265,7 @@ impl Worker {
                 self.task = Some(ActiveTask::Mark { round, marker, answers, next: next + 1 });
                 vec![Report::Marked { round, mark }]
             }
-            ActiveTask::CompareModes { round } => self.compare_modes(round),
-            ActiveTask::Try(mut trials) => match trials.advance(SLICE) {
-                Some(outcomes) => vec![Report::Tried { period: trials.period, outcomes }, Report::Done],
-                None => {
-                    self.task = Some(ActiveTask::Try(trials));
-                    Vec::new()
-                }
-            },
+            ActiveTask::Try { running, waiting } => self.try_designs(running, waiting),
             ActiveTask::TestSolution(solution, testing) => self.test_solution(solution, testing),
             ActiveTask::Search { searcher, next, .. } if next >= searcher.runs() => vec![Report::Done],
             ActiveTask::Search { searcher, next: run, of } => {
@@ -343,35 +292,23 @@ impl Worker {
                     Err(problem) => vec![Report::Failed(problem)],
                 }
             }
-            ActiveTask::Sweep { sweep, mut jobs, run } => {
-                let is_done = run.is_none() && jobs.is_empty();
-                let next = run.or_else(|| {
-                    let job = jobs.pop_front()?;
-                    Some((job, Box::new(sweep.begin(job as usize)?)))
-                });
-                let Some((job, mut run)) = next else {
-                    return vec![if is_done {
-                        Report::Done
-                    } else {
-                        Report::Failed(texts::CANT_START.to_owned())
-                    }];
-                };
-                let outcome = run.advance(sweep.plan(), SLICE);
-                let run = if outcome.is_none() { Some((job, run)) } else { None };
-                self.task = Some(ActiveTask::Sweep { sweep, jobs, run });
-                Vec::from_iter(outcome.map(|outcome| Report::Job { job, outcome }))
-            }
         }
     }
 
-    fn compare_modes(&mut self, round: u32) -> Vec<Report> {
-        let Some(modes) = self.modes.as_mut().filter(|modes| !modes.table().is_complete()) else {
-            return vec![Report::Done];
+    fn try_designs(&mut self, running: Option<Box<RunningJob>>, mut waiting: VecDeque<Job>) -> Vec<Report> {
+        let state =
+            running.map(|running| running.advance(SLICE)).or_else(|| waiting.pop_front().map(Job::start));
+        let (running, mut reports) = match state {
+            Some(JobState::Running(running)) => (Some(running), Vec::new()),
+            Some(JobState::Finished(result)) => (None, vec![Report::Tried(result)]),
+            None => (None, Vec::new()),
         };
-        self.task = Some(ActiveTask::CompareModes { round });
-        Vec::from_iter(
-            modes.advance(SLICE).then(|| Report::Modes { round, table: modes.table().clone().into() }),
-        )
+        if running.is_none() && waiting.is_empty() {
+            reports.push(Report::Done);
+        } else {
+            self.task = Some(ActiveTask::Try { running, waiting });
+        }
+        reports
     }
 
     fn test_solution(&mut self, solution: Solution, mut testing: Box<Testing>) -> Vec<Report> {
@@ -433,11 +370,11 @@ fn read_scenario(name: String, text: &str) -> Report {
 }
 
 fn open_searcher(link: &str, quarry: SearchOptions) -> Result<Box<FaultSearcher>, String> {
-    FaultSearcher::new(open(link)?, quarry).map(Box::new)
+    FaultSearcher::new(link::open(link)?, quarry).map(Box::new)
 }
 
 fn begin(link: &str) -> Result<Session, String> {
-    Session::new(open(link)?).map_err(|problems| first_problem(&problems))
+    Session::new(link::open(link)?).map_err(|problems| first_problem(&problems))
 }
 
 fn first_problem(problems: &[netsplit_scenario::Problem]) -> String {

@@ -1,11 +1,12 @@
 //! Holds back a task that has a script until the worker has loaded the JavaScript engine, and finds the lines of a script's effects.
 
-use netsplit_gradebook::assignment::open;
 use netsplit_scenario::format::text;
+use netsplit_scenario::link;
 use netsplit_scripting::journal::{Change, Journal};
 use netsplit_sim::time::{Span, Time};
 use serde::{Deserialize, Serialize};
 
+use super::trials::Requester;
 use super::{Report, Task, Worker, first_problem, texts};
 use crate::state::on_demand::{has_script, has_scripting};
 use crate::units;
@@ -31,8 +32,8 @@ pub struct TurnEffect {
 }
 
 pub(super) fn find_lines(link: &str, until: Time) -> Result<ScriptLines, String> {
-    let journal =
-        Journal::record(&open(link)?, until, LINE_EVENTS).map_err(|problems| first_problem(&problems))?;
+    let journal = Journal::record(&link::open(link)?, until, LINE_EVENTS)
+        .map_err(|problems| first_problem(&problems))?;
     let mut turns = Vec::new();
     for turn in &journal.turns {
         let effect = |(change, line): &(Change, Option<u32>)| {
@@ -69,8 +70,7 @@ fn short(text: &str) -> String {
 impl Task {
     pub fn has_script(&self) -> bool {
         match self {
-            Self::Sweep { link, .. }
-            | Self::Judge { link, .. }
+            Self::Judge { link, .. }
             | Self::Export { link, .. }
             | Self::FindLines { link, .. }
             | Self::Hunt { link, .. }
@@ -80,10 +80,10 @@ impl Task {
             Self::ReadScenario { text, .. } => {
                 text::parse(text).is_ok_and(|scenario| scenario.protocol.script.is_some())
             }
-            // The modes replace the script.
-            Self::CompareModes { .. } => false,
-            // A scripted run gets no trials.
-            Self::Try { .. } => false,
+            // The modes replace the script, and a scripted run gets no table of two designs.
+            Self::Try { requester, jobs } => {
+                *requester == Requester::Sweep && jobs.first().is_some_and(|job| has_script(&job.link))
+            }
             Self::Mark { .. } | Self::Measure { .. } | Self::CompareRealSystems | Self::Open { .. } => false,
         }
     }

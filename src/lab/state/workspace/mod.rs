@@ -37,6 +37,7 @@ use crate::state::page::work::Edit;
 use crate::state::run::large_cluster::longest_delay;
 use crate::state::run::side::Side;
 use crate::state::run::{Accuracy, Run};
+use crate::state::worker::trials::Trials;
 use branches::Branches;
 use clock::{Clock, SEEK};
 use earlier_step::EarlierStep;
@@ -115,6 +116,7 @@ pub struct Workspace {
     pub clock: Clock,
     pub page: Page,
     pub out: Outbox,
+    pub(crate) trials: Trials,
     /// The key that the user is watching.
     chosen_key: Option<Key>,
     /// The example that the run started from, until the run is changed into something else.
@@ -148,6 +150,7 @@ impl Workspace {
             clock: Clock::new(!page.reduced_motion),
             page,
             out: Outbox::default(),
+            trials: Trials::default(),
             example: Some(0),
             branches: Branches::default(),
             scene: SceneProgress::default(),

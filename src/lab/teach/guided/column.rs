@@ -1,6 +1,7 @@
 //! The column beside a scene's map, which shows one result at a time. Its meters are rows of the lab's table of two designs.
 
 use netsplit_experiments::replication_modes;
+use netsplit_experiments::trial::{Totals, totals_so_far};
 use netsplit_scenario::link::{self, SharedRun, packing};
 use netsplit_scenes::Scene;
 use netsplit_scenes::cluster::Guide;
@@ -11,7 +12,6 @@ use super::texts;
 use crate::compare::trade::table::{Row, main_rows};
 use crate::state::page::route::Route;
 use crate::state::run::Run;
-use crate::state::worker::trial::{Totals, totals_so_far};
 use crate::state::workspace::links::hash_at;
 
 /// The name under which a beat's totals and its design are kept.
@@ -28,7 +28,8 @@ pub enum Reading {
 pub(super) fn keep_results(scene: &Scene, guide: &mut Guide, run: &mut Run) {
     if guide.dialogue(scene).current_beat().column.is_some() {
         let design = replication_modes::words(&run.session).0.to_owned();
-        let result = (totals_so_far(run), design.split(' ').next().unwrap_or_default().to_owned());
+        let result =
+            (totals_so_far(&mut run.session), design.split(' ').next().unwrap_or_default().to_owned());
         guide.keep(scene, RESULT, packing::write(&result));
     }
     let scenario = run.session.scenario();

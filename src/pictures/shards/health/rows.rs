@@ -5,6 +5,7 @@
 
 use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::Session;
+use netsplit_scenario::metrics::meters::throughput::Timeliness;
 use netsplit_scenario::metrics::meters::{DEADLINE, Request, Window};
 use netsplit_sim::ids::Key;
 use netsplit_sim::time::Time;
@@ -13,7 +14,6 @@ use super::evidence::{decided_at, is_served_in_time};
 use super::{Cause, Condition, Health, ShardHealth, State, Timeline, texts};
 use crate::headline::Tone;
 use crate::load::Load;
-use crate::load::throughput::Timeliness;
 use crate::names::Colour;
 use crate::{LabelledShard, Shards};
 

@@ -6,7 +6,6 @@ mod measure;
 #[cfg(test)]
 mod tests;
 mod texts;
-pub mod throughput;
 
 use netsplit_scenario::Session;
 use netsplit_scenario::describe::units;

@@ -3,12 +3,12 @@
 use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
 use netsplit_scenario::metrics::meters::Window;
+use netsplit_scenario::metrics::meters::throughput::Throughput;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::time::Time;
 
 use super::bottleneck::Cause;
-use super::throughput::Throughput;
 use super::{Level, Load, WINDOW};
 
 const RANGES: &str = "protocol = { name = 'single' }\npartitioning = { scheme = 'range', replicas = 1 }";

@@ -72,12 +72,17 @@ impl LostWrites {
 /// More holders than this are counted, not named.
 const NAMED: usize = 5;
 
-pub(super) fn time_of(event: EventId, cluster: &Cluster) -> Time {
+pub fn time_of(event: EventId, cluster: &Cluster) -> Time {
     // In a thinned trace, this is the next event that is left.
     cluster.trace().numbered(event.index()).next().map_or(cluster.now(), |(_, event)| event.at)
 }
 
 impl LostWrite {
+    /// The time from which its loss was known.
+    pub fn known_at(&self, cluster: &Cluster) -> Time {
+        self.certain.max(time_of(self.event, cluster))
+    }
+
     pub(super) fn describe_cause(&self, cluster: &Cluster, names: &Names) -> String {
         let node = names.node(self.node);
         match self.cause {

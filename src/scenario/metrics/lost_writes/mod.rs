@@ -9,6 +9,7 @@
 //! Both are known because the simulator sees every disk. The checkers, in contrast, use only what clients observe.
 
 mod explanation;
+mod paths;
 #[cfg(test)]
 mod tests;
 mod texts;
@@ -24,6 +25,8 @@ use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
 use crate::model::names::Names;
+pub use explanation::time_of;
+pub use paths::Paths;
 
 #[derive(Clone, Debug, Default)]
 pub struct LostWrites {

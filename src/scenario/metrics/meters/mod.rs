@@ -8,6 +8,7 @@
 mod list;
 #[cfg(test)]
 mod tests;
+pub mod throughput;
 mod weighted;
 
 use netsplit_sim::history::{CallKind, History, Many, Operation, Outcome, Query};

@@ -50,14 +50,7 @@ fn other_tasks_are_retried_immediately() {
         &all,
         &|lab| lab.check.real_systems.compare(&mut lab.workspace.out),
         &export,
-        &|lab| {
-            lab.compare.sweep.start(
-                &lab.workspace.runs[Side::A],
-                lab.state.jobs.cores(),
-                lab.workspace.clock.clock_ms,
-                &mut lab.workspace.out,
-            );
-        },
+        &|lab| lab.compare.sweep.start(&mut lab.workspace, Side::A),
     ] {
         let before = asked(&lab.dispatch(To::A, &|lab, _| begin(lab)));
         let (queue, task) = before[0].clone();

@@ -38,13 +38,13 @@ pub(crate) fn try_remedies(lab: &mut Lab) -> Vec<Vec<String>> {
 /// Other helpers drop the page's effects, so this first asks for any unfinished trials again.
 pub(crate) fn run_trials(lab: &mut Lab) -> Vec<Vec<String>> {
     let mut tasks = Vec::new();
-    lab.compare.trade.trials.forget_running();
+    lab.workspace.trials.forget_running();
     loop {
         let (effects, before) = (lab.tick(0.0, &mut || true), tasks.len());
         for effect in effects {
             let Effect::Work(queue, task) = effect else { continue };
-            let Task::Try { links, .. } = &task else { continue };
-            tasks.push(links.clone());
+            let Task::Try { jobs, .. } = &task else { continue };
+            tasks.push(jobs.iter().map(|job| job.link.clone()).collect());
             work(&task, |report| {
                 lab.apply(|lab| lab.on_report(queue, report_of(report).expect("it is a report")));
             });
@@ -306,7 +306,7 @@ fn a_design_without_a_measured_price_names_the_guarantee_that_it_gives_up() {
     press(&mut lab);
     let before = &lab.compare.trade.shown.as_ref().expect("the table is open").outcomes[0];
     let mut weaker = before.clone();
-    weaker.keeps_reads_fresh = false;
+    weaker.outcome.keeps_reads_fresh = false;
     assert_eq!(offer::gain_and_price(None, Pair { before, after: before }), "");
     assert!(
         offer::gain_and_price(None, Pair { before, after: &weaker }).ends_with("guarantees linearizability.")

@@ -1,12 +1,12 @@
 //! How the trials are shared among workers, and which of them are spared.
 
 use super::*;
-use crate::compare::trade::Trade;
 use crate::design::setup::headline::Phrase;
+use crate::state::worker::trials::Trials;
 
 fn with_two_cores() -> Lab {
     let mut lab = first_screen(5_000);
-    lab.compare.trade = Trade::new(2);
+    lab.workspace.trials = Trials::new(2);
     lab
 }
 

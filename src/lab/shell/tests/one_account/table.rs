@@ -1,5 +1,6 @@
 //! Recounts every cell of the table of two designs from the two raw histories, and checks its headline against them.
 
+use netsplit_experiments::trial::Period;
 use netsplit_scenario::describe::fault_spans::Impairments;
 use netsplit_scenario::metrics::meters::{is_forged, is_served};
 use netsplit_scenario::{Scenario, Session, link};
@@ -16,7 +17,6 @@ use crate::compare::trade::table::Table;
 use crate::state::page::emphasis::plain;
 use crate::state::page::suffix;
 use crate::state::run::{Accuracy, Run};
-use crate::state::worker::trial::Period;
 
 /// One design's totals.
 #[derive(Clone, Debug)]

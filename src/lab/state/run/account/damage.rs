@@ -1,10 +1,9 @@
 //! The harm to data since the latest incident began. No repair undoes it, so it is reported until the next incident.
 
 use netsplit_checkers::Verdict;
-use netsplit_scenario::describe::fault_spans::{CutTracker, Cuts, Fault, FaultSpan, fault_spans};
-use netsplit_scenario::metrics::lost_writes::LostWrite;
+use netsplit_scenario::metrics::lost_writes::{LostWrite, Paths};
 use netsplit_scenario::metrics::meters::is_forged;
-use netsplit_sim::ids::{Endpoint, NodeId, OpId};
+use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::observe::lost_writes::Overwrite;
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
@@ -41,15 +40,15 @@ impl Damage {
         let all = losses.discarded.clone();
         let mut overwrites = losses.overwritten.clone();
         overwrites.retain(|one| one.event.index() >= of_incident.min(of_window));
-        let known = all.iter().map(|one| (one.certain.max(run.time_of(one.event)), *one));
+        let known = all.iter().map(|one| (one.known_at(run.session.cluster()), *one));
         let (lost, lost_earlier) = known.partition(|(at, _)| *at >= since);
-        let paths = (!overwrites.is_empty()).then(|| Paths::of(run));
+        let history = run.session.cluster().history();
+        let paths = (!overwrites.is_empty()).then(|| Paths::of(&run.session));
         let (overwritten, raced): (Vec<Overwrite>, Vec<Overwrite>) =
             overwrites.into_iter().partition(|one| {
                 one.event.index() >= of_incident
-                    && paths.as_ref().is_some_and(|paths| paths.were_apart(run, one))
+                    && paths.as_ref().is_some_and(|paths| paths.were_apart(history, one))
             });
-        let history = run.session.cluster().history();
         Self {
             forged: run
                 .operations_from(since)
@@ -66,55 +65,5 @@ impl Damage {
                 matches!(found, Some((_, Verdict::Broken(witness))) if witness.at >= Some(since))
             }),
         }
-    }
-}
-
-/// The links and the nodes that were out of service at each time.
-struct Paths {
-    nodes: Vec<Endpoint>,
-    /// The cuts after each step of the script.
-    cuts: Vec<(Time, Cuts)>,
-    stopped: Vec<FaultSpan>,
-}
-
-impl Paths {
-    fn of(run: &Run) -> Self {
-        let played = run.session.played_scenario();
-        let nodes: Vec<Endpoint> = run.frame.nodes.iter().map(|node| node.id.into()).collect();
-        let (mut tracker, mut cuts) = (CutTracker::new(&played, &nodes), vec![(Time::ZERO, Cuts::new())]);
-        for step in played.script.iter().take_while(|step| step.at <= run.session.now()) {
-            tracker.apply(&step.action);
-            cuts.push((step.at, tracker.cuts.clone()));
-        }
-        let mut stopped = fault_spans(&played);
-        stopped.retain(|span| matches!(span.fault, Fault::Down | Fault::Paused));
-        Self { nodes, cuts, stopped }
-    }
-
-    /// Whether the nodes of the two writes had no path between them when either write was sent.
-    fn were_apart(&self, run: &Run, overwrite: &Overwrite) -> bool {
-        let write = |op| run.operation(op).and_then(|one| Some((Endpoint::from(one.node?), one.invoked)));
-        let Some(((a, first), (b, second))) = write(overwrite.op).zip(write(overwrite.by)) else {
-            return false;
-        };
-        !(self.has_path(a, b, first) && self.has_path(a, b, second))
-    }
-
-    fn has_path(&self, from: Endpoint, to: Endpoint, at: Time) -> bool {
-        let (_, cuts) = &self.cuts[self.cuts.partition_point(|(since, _)| *since <= at) - 1];
-        let is_up = |node: Endpoint| {
-            !self.stopped.iter().any(|span| span.endpoint == Some(node) && (span.from..span.to).contains(&at))
-        };
-        let is_linked = |a: Endpoint, b: Endpoint| !cuts.contains(&(a.min(b), a.max(b)));
-        let (mut reached, mut rest) = (vec![from], self.nodes.clone());
-        while let Some(node) = reached.pop() {
-            if is_up(node) {
-                if is_linked(node, to) {
-                    return is_up(to);
-                }
-                reached.extend(rest.extract_if(.., |other| is_linked(node, *other)));
-            }
-        }
-        false
     }
 }

@@ -24,7 +24,7 @@ use pauses::Pause;
 use windows::Windows;
 
 /// What the faults have done, from the worst to the mildest.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) enum Consequence {
     /// A forged value, or a violation of the protocol's own property.
     Violation,
@@ -37,6 +37,7 @@ pub(crate) enum Consequence {
     /// A pause of writes that has ended.
     Pause,
     /// At most a change in latency.
+    #[default]
     Calm,
 }
 

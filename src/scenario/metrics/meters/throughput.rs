@@ -1,7 +1,8 @@
 //! The requests per second that clients offer, and those that the cluster serves.
 
-use netsplit_scenario::metrics::meters::{DEADLINE, Request, Window};
 use netsplit_sim::time::{Span, Time};
+
+use super::{DEADLINE, Request, Window};
 
 /// A smaller relative change is not worth reporting, however exactly it is measured.
 const NOTICEABLE: f64 = 0.04;

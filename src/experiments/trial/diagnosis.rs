@@ -1,11 +1,10 @@
-//! Explains why a run serves too few requests, for the rows that do so without any fault.
+//! Explains why a run serves too few requests.
 
 use netsplit_scenario::Session;
-use netsplit_scenario::metrics::meters::DEADLINE;
-use netsplit_sim::frame::Frame;
+use netsplit_scenario::metrics::meters::{DEADLINE, Window};
 use netsplit_sim::history::Outcome;
 
-use super::{WINDOW, texts};
+use super::{frame, texts};
 
 /// A run that serves a smaller fraction needs an explanation.
 pub(super) const HEALTHY: f64 = 0.95;
@@ -13,15 +12,14 @@ pub(super) const HEALTHY: f64 = 0.95;
 const OVERLOADED: f64 = 0.9;
 
 /// A clause that follows “because”.
-pub(super) fn why_unserved(session: &mut Session) -> String {
-    let mut frame = Frame::default();
-    session.frame(&mut frame);
+pub(super) fn why_unserved(session: &Session, window: Window) -> String {
+    let frame = frame(session);
     let busiest = frame.nodes.iter().max_by(|a, b| a.utilisation.total_cmp(&b.utilisation));
     if let Some(node) = busiest.filter(|node| node.utilisation >= OVERLOADED) {
         return texts::overloaded(session.name_of(node.id.into()));
     }
     let mut counts: Vec<(&str, usize)> = Vec::new();
-    for operation in session.cluster().history().operations.iter().filter(|one| WINDOW.contains(one.invoked))
+    for operation in session.cluster().history().operations.iter().filter(|one| window.contains(one.invoked))
     {
         let reason = match operation.outcome {
             Outcome::Refused(why) | Outcome::Unknown(why) => why.text(),
