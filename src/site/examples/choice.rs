@@ -1,6 +1,7 @@
 //! The part of an answer that compares two designs in the same three situations.
 
 use netsplit_scenario::format::fields::Fields;
+use netsplit_scenario::metrics::difference::Quantity;
 use netsplit_scenes::runs::Variant;
 use netsplit_scenes::scene::read::{items, items_of, texts};
 use netsplit_sim::time::Time;
@@ -13,8 +14,6 @@ use super::text::Text;
 /// The tables of a situation that hold what is true of each design.
 const SIDES: [&str; 2] = ["a", "b"];
 const NAMES: &str = "a text for each design, or one for both";
-/// Figures that differ by less than this fraction of the larger one are level.
-const LEVEL: f64 = 0.05;
 
 pub(crate) struct Choice {
     pub(crate) designs: Vec<Design>,
@@ -87,8 +86,12 @@ impl Choice {
 
     /// The design with the better figure in a situation. A design without a figure has served no request, so it loses.
     pub(crate) fn winner(&self, played: &[&Played], situation: usize) -> Option<usize> {
-        match [0, 1].map(|side| played[side * MOMENTS + situation].figure.as_ref()?.value) {
-            [Some(a), Some(b)] if (a - b).abs() <= LEVEL * a.abs().max(b.abs()) => None,
+        let figures = [0, 1].map(|side| played[side * MOMENTS + situation].figure.as_ref());
+        // The page's claims pin its counts, so they aren't random events.
+        let is_time = figures.iter().flatten().any(|figure| figure.text.ends_with("ms"));
+        let quantity = if is_time { Quantity::Milliseconds } else { Quantity::Amount };
+        match figures.map(|figure| figure?.value) {
+            [Some(a), Some(b)] if !quantity.differs([a.min(b), a.max(b)]) => None,
             [Some(a), Some(b)] => Some(usize::from((b > a) == self.situations[situation].prefers_higher)),
             values => values.iter().position(Option::is_some),
         }

@@ -5,6 +5,7 @@ use netsplit_experiments::replication_modes::replication_factor;
 use netsplit_protocols::profile::PresetValue;
 use netsplit_protocols::profile::alternatives::{Aim, Alternative};
 use netsplit_scenario::Scenario;
+use netsplit_scenario::metrics::difference::Quantity;
 use netsplit_scenario::model::{ParameterValue, StepAction};
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::OpId;
@@ -204,7 +205,7 @@ fn other_read(words: &Words<'_>, read: &Operation, number: usize, replay: &Repla
     Some(price + &slower_write(words, number, replay).unwrap_or_default())
 }
 
-/// A further sentence, if the write before a read takes much longer or fails in the replay.
+/// A further sentence, if the write before a read takes longer or fails in the replay.
 fn slower_write(words: &Words<'_>, read: usize, replay: &Replayed) -> Option<String> {
     let number =
         (0..read).rfind(|number| replay.request(*number).is_some_and(|one| one.call.writes().is_some()))?;
@@ -212,8 +213,8 @@ fn slower_write(words: &Words<'_>, read: usize, replay: &Replayed) -> Option<Str
     if old.outcome.is_success() && !new.outcome.is_success() {
         return Some(texts::WRITE_IS_UNACKNOWLEDGED.to_owned());
     }
-    let is_slower =
-        new.returned?.since(new.invoked) > old.returned?.since(old.invoked) * 2 + Span::from_ms(5);
+    let ms = [old.returned?.since(old.invoked), new.returned?.since(new.invoked)].map(Span::as_ms);
+    let is_slower = ms[1] > ms[0] && Quantity::Milliseconds.differs(ms);
     is_slower.then(|| texts::write_is_slower(latency(&new), latency(old)))
 }
 
