@@ -12,9 +12,7 @@ pub(crate) fn label(run: &Run, client: ClientId, trouble: Trouble) -> String {
     let ClientState { reads, writes, .. } = run.account.clients[client.index()];
     let label = match trouble {
         _ if trouble.is_unserved() && !reads.is_blocked() && !writes.is_blocked() => {
-            let own = run.account.reading.only(&[client]);
-            let served = own.weighted_availability(&run.session.scenario().clients, None);
-            return texts::served(whole_percent(served.map_or(0.0, |served| served.value)));
+            return texts::served(whole_percent(served(run, client)));
         }
         Trouble::TimedOut(_) => texts::TIMED_OUT.to_owned(),
         Trouble::Refused(_) => texts::REFUSED.to_owned(),
@@ -31,4 +29,15 @@ pub(crate) fn label(run: &Run, client: ClientId, trouble: Trouble) -> String {
     } else {
         label
     }
+}
+
+/// The client's part of the availability meter.
+fn served(run: &Run, client: ClientId) -> f64 {
+    let shows_load = !run.is_guided && run.load_view.asked.unwrap_or_else(|| run.is_about_load());
+    let of_rate = run.account.served_rates.get(client.index()).copied().flatten();
+    // The failure that makes the card red may be older than the window of the rates.
+    of_rate.filter(|served| shows_load && *served < 1.0).unwrap_or_else(|| {
+        let own = run.account.reading.only(&[client]);
+        own.weighted_availability(&run.session.scenario().clients, None).map_or(0.0, |served| served.value)
+    })
 }

@@ -14,6 +14,7 @@ use super::strips::{Label, Source, Strip};
 use super::timeline::{Flag, position};
 use super::{Meter, texts};
 use crate::state::run::Run;
+use crate::state::run::account::rates::{shown, steady};
 use crate::state::run::account::windows::Windows;
 use crate::state::run::causes::Subject;
 use crate::state::run::load_view::sets_rate;
@@ -23,7 +24,6 @@ use crate::units;
 
 /// The number of periods along the axis. Shorter ones would mostly show the randomness of arrivals.
 const PERIODS: u64 = 20;
-const TRANSIENT: Span = Span::from_s(1);
 /// In percent of the strip: the room above the highest rate, and the height of a label.
 const HEADROOM: f64 = 8.0;
 const LABEL_HEIGHT: f64 = 22.0;
@@ -32,22 +32,6 @@ const LABEL_HEIGHT: f64 = 22.0;
 pub(crate) fn settled_windows(run: &Run) -> Option<(Window, Option<Window>)> {
     let windows = Windows::for_rates(run, run.session.now());
     windows.is_settled.then(|| (shown(run, &windows), windows.before.map(steady)))
-}
-
-/// While nodes refuse requests, it is the nodes' window, so that their rates add up to the meter's.
-pub(super) fn shown(run: &Run, windows: &Windows) -> Window {
-    if run.load.refused(&run.frame) > 0.0 {
-        run.load.window
-    } else if windows.is_settled {
-        steady(windows.recent)
-    } else {
-        windows.trailing
-    }
-}
-
-/// Leaves out the start of a window, because after a change, queues first fill or drain and keys move.
-pub(super) fn steady(window: Window) -> Window {
-    Window { from: window.from + TRANSIENT.min(Span(window.to.since(window.from).0 / 2)), ..window }
 }
 
 fn number(rate: f64, window: Window, tone: Tone) -> Number {

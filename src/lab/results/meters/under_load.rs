@@ -5,13 +5,12 @@
 
 use netsplit_scenario::metrics::meters::throughput::{Throughput, Timeliness};
 use netsplit_scenario::metrics::meters::{DEADLINE, Estimate, Request, Window};
-use netsplit_sim::time::Span;
 
 use super::numbers::{Headline, Kind, Number, Tone, culprit};
-use super::{texts, throughput};
+use super::texts;
 use crate::state::run::Run;
+use crate::state::run::account::rates;
 use crate::state::run::account::windows::Windows;
-use crate::state::run::load_view::total_rate;
 use crate::state::run::side::{PerSide, Side};
 use crate::state::run::time_scale::whole_percent;
 
@@ -32,14 +31,7 @@ pub(super) fn remeasure(
     side: Side,
     windows: &Windows,
 ) -> Option<Basis> {
-    let (window, now) = (throughput::shown(run, windows), run.session.now());
-    // A client that waits for each response offers nothing while it is blocked.
-    total_rate(&run.paces_before(now + Span(1))).filter(|rate| *rate > 0.0)?;
-    let is_refusing = run.load.refused(&run.frame) > 0.0;
-    // No request of such a young window can be overdue yet.
-    if !is_refusing && now.since(window.from) <= DEADLINE {
-        return None;
-    }
+    let ((window, is_refusing), now) = (rates::for_availability(run, windows)?, run.session.now());
     let measure = |requests: &[Request], window, now, is_refusing, of_writes: Option<bool>| {
         let mut tally = Timeliness::default();
         for request in requests.iter().filter(|one| of_writes.is_none_or(|kind| one.is_write == kind)) {
@@ -65,7 +57,7 @@ pub(super) fn remeasure(
     (headline.why, headline.number) = (why.or(headline.why).filter(|_| total < 1.0), number);
     // Requests that were in flight at the change may have failed because of it, so each earlier window is
     // measured as it was at its end.
-    let before = windows.before.map(throughput::steady).map(|window| {
+    let before = windows.before.map(rates::steady).map(|window| {
         let requests = run.session.requests(window);
         // In a short window, no refused request was overdue yet.
         let was_short = Throughput::of(&requests, window, now).falls_short();

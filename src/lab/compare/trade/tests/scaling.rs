@@ -1,9 +1,13 @@
 //! “Serve more”, and what the sentence's designs serve under a load of 1,400 requests a second.
 
+use netsplit_sim::ids::ClientId;
+
 use super::*;
 use crate::design::load::{capacity, keys};
 use crate::design::setup::headline::tests::begun;
 use crate::design::setup::headline::{self, Phrase};
+use crate::map::health::client_label;
+use crate::state::run::account::clients::ClientState;
 
 /// The first screen with a capacity, 2 s after the slider was moved to 1,400.
 fn overloaded() -> Lab {
@@ -100,5 +104,27 @@ fn a_run_that_is_too_long_to_try_gets_a_notice() {
     assert_eq!(
         notices.iter().filter(|notice| notice.text == super::super::texts::CANT_TRY_SCALING).count(),
         1
+    );
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_cards_of_equal_clients_average_to_the_availability_meter() {
+    let mut lab = first_screen(1_000);
+    lab.apply(|lab| capacity::set(&mut lab.workspace, Side::A));
+    settle(&mut lab);
+    lab.apply(|lab| lab.design.load_controls.release(&mut lab.workspace, Side::A, "16"));
+    play_on(&mut lab, 2_000);
+    assert_eq!(offered(&mut lab), "Serve more");
+    press(&mut lab);
+    let meter = 100.0 * lab.meters_view().meters[2].headline.number.value().expect("it has a number");
+    let run = lab.run(Side::A);
+    let served = |(client, state): (u16, &ClientState)| {
+        client_label(run, ClientId(client), state.trouble?).strip_suffix("% served")?.parse::<f64>().ok()
+    };
+    let cards: Vec<f64> = (0..).zip(&run.account.clients).filter_map(served).collect();
+    assert!(
+        cards.len() == 3 && (cards.iter().sum::<f64>() / 3.0 - meter).abs() < 1.0,
+        "{cards:?} and {meter}"
     );
 }

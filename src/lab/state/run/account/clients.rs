@@ -131,6 +131,11 @@ impl Service {
 }
 
 impl ClientState {
+    /// Whether its card is red, although neither its reads nor its writes are blocked.
+    pub(crate) fn is_partly_served(&self) -> bool {
+        self.unserved().is_some() && !self.reads.is_blocked() && !self.writes.is_blocked()
+    }
+
     /// A request that makes its card red.
     pub(crate) fn unserved(&self) -> Option<OpId> {
         if let Subject::Unserved(op) = self.trouble?.subject() { Some(op) } else { None }

@@ -8,6 +8,7 @@ pub mod clients;
 pub(crate) mod damage;
 pub(crate) mod incident;
 pub(crate) mod pauses;
+pub(crate) mod rates;
 pub(crate) mod windows;
 
 use netsplit_scenario::metrics::meters::{Reading, Request};
@@ -66,6 +67,8 @@ pub(crate) struct Account {
     /// Of “now”.
     pub(crate) reading: Reading,
     pub(crate) clients: Vec<ClientState>,
+    /// By client: see [`rates`].
+    pub(crate) served_rates: Vec<Option<f64>>,
     /// The stale reads that count on the clients' cards, in order.
     pub(crate) stale: Vec<OpId>,
     /// Those of the incident at the playhead.
@@ -151,6 +154,7 @@ impl Run {
         self.account.damage =
             Damage::since(self, self.account.incidents.latest_start(), self.account.windows.recent.from);
         (self.account.clients, self.account.stale) = clients::states(self);
+        self.account.served_rates = rates::served_by_client(self);
         self.account.snapshot += 1;
         self.account.news += u64::from(cards != self.account.card_states());
     }
