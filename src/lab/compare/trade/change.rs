@@ -112,7 +112,7 @@ impl Trade {
         };
         let kept =
             self.designs_at(revision).filter(|designs| designs.source == source && source != Source::Other);
-        let mut kept = kept.map(|designs| designs.previous.clone());
+        let mut kept = kept.map(|designs| designs.anchor().clone());
         if before.has_side_effects {
             kept.iter_mut().chain([&mut latest]).for_each(|design| copy_added_keys(current, design));
         }

@@ -20,6 +20,8 @@ pub(super) struct Designs {
     pub(super) previous: Scenario,
     /// The design before the latest change, if `previous` is older than that.
     pub(super) latest: Option<Scenario>,
+    /// The left column that `previous` stands in for, while the open run has that design itself.
+    anchor: Option<Scenario>,
     /// A copy of the open run's scenario, to tell a repair from other edits.
     current: Scenario,
     pub(super) source: Source,
@@ -77,6 +79,7 @@ impl Designs {
         Self {
             previous,
             latest: None,
+            anchor: None,
             current: run.session.scenario().clone(),
             source: Source::Other,
             goal: None,
@@ -113,7 +116,7 @@ impl Designs {
             // The user has returned to the design on the left.
             if let Some(latest) = self.latest.as_ref().filter(|_| headings.is_none()) {
                 headings = name(latest);
-                self.previous = latest.clone();
+                self.anchor = Some(std::mem::replace(&mut self.previous, latest.clone()));
             }
             self.prepared =
                 Some((link_of(self.previous.clone()).ok()?, headings.unwrap_or_else(headings::unnamed)));
@@ -121,8 +124,17 @@ impl Designs {
         self.prepared.as_ref()
     }
 
+    /// The left column after a further change in the same place.
+    pub(super) fn anchor(&self) -> &Scenario {
+        self.anchor.as_ref().unwrap_or(&self.previous)
+    }
+
+    pub(super) fn are_for(&self, run: &Run) -> bool {
+        self.current == *run.session.scenario()
+    }
+
     /// Gives the previous design the repair that the user has just made. `None` after any other edit.
-    pub(super) fn after_edit(mut self, run: &Run) -> Option<Self> {
+    pub(super) fn after_edit(&self, run: &Run) -> Option<Self> {
         let (mut edited, at) = (run.session.scenario().clone(), period::changed(run));
         let is_old = |step: &Step| self.current.script.contains(step);
         let mut without = edited.clone();
@@ -136,9 +148,10 @@ impl Designs {
             let place = edited.nodes.iter().position(|other| other.name == node.name)?;
             edited.swap_nodes(NodeId(index), NodeId(place as u16));
         }
-        let place = self.previous.script.partition_point(|step| step.at <= at);
-        self.previous.script.splice(place..place, edited.script);
-        Some(Self::new(run, self.previous, self.period, self.changed).with_goal(self.goal))
+        let mut previous = self.previous.clone();
+        let place = previous.script.partition_point(|step| step.at <= at);
+        previous.script.splice(place..place, edited.script);
+        Some(Self::new(run, previous, self.period, self.changed).with_goal(self.goal))
     }
 
     /// Extends the period over the repairs that the playhead has passed. `None` once it has passed another change.

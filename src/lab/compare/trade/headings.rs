@@ -1,8 +1,9 @@
 //! Names the table's two columns by what differs between their scenarios.
 
-use netsplit_experiments::replication_modes::initial_nodes;
+use netsplit_experiments::trial::design_at;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::StepAction;
+use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::time::{Span, Time};
 
 use super::texts;
@@ -21,10 +22,10 @@ pub(super) fn unnamed() -> [String; 2] {
 /// `None` if the designs are the same at this time. If `is_phrase`, only the sentence's phrases count, because another
 /// mode also refits the timeouts.
 pub(crate) fn of(scenarios: [&Scenario; 2], at: Time, is_phrase: bool) -> Option<[String; 2]> {
-    let [Some(old), Some(new)] = scenarios.map(|scenario| design_at(scenario, at)) else {
+    let [Some(old), Some(new)] = scenarios.map(|scenario| without_events(scenario, at)) else {
         return Some(unnamed());
     };
-    let mut parts = phrases([&old, &new]);
+    let mut parts = phrases([&old, &new], scenarios.map(|scenario| nodes_at(scenario, at)));
     if parts.is_empty() && !is_phrase {
         parts = settings([&old, &new]);
     }
@@ -43,25 +44,28 @@ pub(super) fn capitalized(text: &str) -> String {
 }
 
 /// A run without events, which starts with the settings that the script has made by then.
-fn design_at(scenario: &Scenario, at: Time) -> Option<Run> {
-    let mut design = Scenario { script: Vec::new(), ..scenario.clone() };
+fn without_events(scenario: &Scenario, at: Time) -> Option<Run> {
+    Run::new(Scenario { script: Vec::new(), ..design_at(scenario, at) }).ok()
+}
+
+/// With the nodes that have joined by then, and without those that have left.
+fn nodes_at(scenario: &Scenario, at: Time) -> u64 {
+    let mut is_member: Vec<bool> = scenario.nodes.iter().map(|node| !node.spare).collect();
     for step in scenario.script.iter().take_while(|step| step.at <= at) {
-        if let StepAction::Configure { node: None, parameters, partitioning } = &step.action {
-            for (id, value) in parameters.iter() {
-                design.protocol.parameters.insert(id.clone(), value.clone());
-            }
-            for (id, value) in partitioning.iter() {
-                design.partitioning.as_mut()?.parameters.insert(id.clone(), value.clone());
-            }
+        if let StepAction::Do(Action::Reshape(change)) = &step.action
+            && let Reshape::Join(node) | Reshape::Leave(node) | Reshape::Remove(node) = change
+            && let Some(is_member) = is_member.get_mut(node.index())
+        {
+            *is_member = matches!(change, Reshape::Join(_));
         }
     }
-    Run::new(design).ok()
+    is_member.into_iter().map(u64::from).sum()
 }
 
 /// The sentence's phrases that differ.
-fn phrases(runs: [&Run; 2]) -> Vec<[String; 2]> {
+fn phrases(runs: [&Run; 2], nodes: [u64; 2]) -> Vec<[String; 2]> {
     let scenarios = runs.map(|run| run.session.scenario());
-    let nodes = scenarios.map(|scenario| units::count(initial_nodes(scenario) as u64, texts::NODE));
+    let nodes = nodes.map(|count| units::count(count, texts::NODE));
     let (modes, schemes) = (runs.map(replication::current), runs.map(sharding::scheme_name));
     let mut parts = Vec::new();
     if nodes[0] != nodes[1] {

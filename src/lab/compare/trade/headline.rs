@@ -116,7 +116,7 @@ fn verdict(run: &Run, pair: Pair<'_>, goal: Option<Goal>, live: Status) -> Headl
         let other =
             price.filter(|price| tone(*price) != live.tone).map(|price| sentence(&pair.clause(price)));
         let (first, more) = match (words, price, other) {
-            (Some(words), None, _) => (words, texts::NO_PRICE.to_owned()),
+            (Some(words), None, _) => (words, no_price(pair).to_owned()),
             (Some(words), _, other) => (words, other.unwrap_or_default()),
             (None, None, _) => (texts::NO_DIFFERENCE.to_owned(), String::new()),
             (None, _, None) => (texts::NO_GAIN.to_owned(), String::new()),
@@ -133,7 +133,7 @@ fn verdict(run: &Run, pair: Pair<'_>, goal: Option<Goal>, live: Status) -> Headl
     };
     let mut status = match price {
         None if gain.is_none() => Status::new(Tone::Plain, explanation),
-        None => Status::new(Tone::Plain, texts::lead(texts::NO_PRICE, explanation)),
+        None => Status::new(Tone::Plain, texts::lead(no_price(pair), explanation)),
         Some(price) => Status::new(tone(price), price_with_cause(pair, &prices, explanation)),
     };
     // Fewer replicas mean less work, which is part of the gain.
@@ -145,6 +145,15 @@ fn verdict(run: &Run, pair: Pair<'_>, goal: Option<Goal>, live: Status) -> Headl
     status.why = race.copied().map(Subject::OverwrittenWrite).or(live.why);
     let without_gain = if price.is_some() { texts::NO_GAIN } else { texts::NO_DIFFERENCE };
     Headline { gain: words.unwrap_or(without_gain.to_owned()), status, has_price: gain.or(price).is_some() }
+}
+
+/// A count in the table may have risen, although by too little to rule out chance.
+fn no_price(pair: Pair<'_>) -> &'static str {
+    let [old, new] = pair.both(|outcome| outcome.totals());
+    let has_risen = new.lost() > old.lost()
+        || new.stale_reads() > old.stale_reads()
+        || new.failed > old.failed && pair.is_shown(Measure::Failed);
+    if has_risen { texts::NO_CLEAR_PRICE } else { texts::NO_PRICE }
 }
 
 /// More nodes are compared with linear growth, unless the load is too low to show it.

@@ -73,6 +73,8 @@ pub struct Trade {
     /// The offer that was accepted last. It keeps the button and the keyboard's focus in place until the next one is known.
     accepted: Option<Offer>,
     designs: Option<Designs>,
+    /// Those of the table that an edit has closed last. It opens again if the run returns to them, as after Undo and Redo.
+    closed: Option<Designs>,
     shown: Option<Shown>,
     linked: Option<Linked>,
 }
@@ -154,11 +156,25 @@ impl Trade {
 
     /// Drops everything that was about the run before an edit, apart from the table.
     fn forget_run(&mut self, revision: u64) {
-        let (designs, shown) = (self.designs.take(), self.shown.take());
+        let (designs, closed, shown) = (self.designs.take(), self.closed.take(), self.shown.take());
         self.reset();
         self.revision = Some(revision);
         self.shown = shown.filter(|_| designs.is_some());
-        self.designs = designs;
+        (self.designs, self.closed) = (designs, closed);
+    }
+
+    /// Extends the table over a repair, or closes it, or opens the closed one again.
+    fn follow_edit(&mut self, run: &Run) {
+        self.forget_run(run.session.changes().revision());
+        let open = self.designs.take();
+        let returned = self.closed.take_if(|closed| closed.are_for(run));
+        self.designs = returned.or_else(|| open.as_ref()?.after_edit(run));
+        self.closed = open.or(self.closed.take());
+        // Undo and Redo may both have happened since the last frame.
+        if self.designs.is_none() {
+            self.designs = self.closed.take_if(|closed| closed.are_for(run));
+        }
+        self.designs.iter_mut().for_each(|designs| designs.is_measured = false);
     }
 
     pub fn close_table(&mut self, workspace: &mut Workspace) {
@@ -200,8 +216,7 @@ impl Trade {
         }
         let run = &workspace.runs[Side::A];
         if self.revision != Some(run.session.changes().revision()) {
-            self.forget_run(run.session.changes().revision());
-            self.designs = self.designs.take().and_then(|designs| designs.after_edit(run));
+            self.follow_edit(run);
         }
         let is_in_settings = workspace.page.is_open(Panel::SETUP);
         if let Some(designs) =

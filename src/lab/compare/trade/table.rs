@@ -69,12 +69,13 @@ impl Trade {
         // The other kind of request has its time in this row's notes.
         let [time, _] = pair.request_times();
         let measures = [Throughput, Failed, time, VisibleTime, Stale, Lost, Nodes];
+        let (period, is_counting) = (offer::describe(pair.after.period), pair.after.is_counting(now));
         Some(Table {
             period: pair.after.period,
-            caption: offer::describe(pair.after.period),
+            caption: if is_counting { texts::so_far(period) } else { period },
             designs: headings.clone(),
             rows: measures.into_iter().filter(|measure| pair.is_shown(*measure)).map(row).collect(),
-            is_counting: pair.after.is_counting(now),
+            is_counting,
             is_outdated: !designs.is_measured,
             choice: choice::page(outcomes.each_ref().map(|outcome| outcome.design.as_str())),
         })

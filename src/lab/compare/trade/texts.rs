@@ -21,6 +21,7 @@ texts! {
     CAUSES_AN_ELECTION = "Without pre-vote, the same faults cause an election.";
     in_the_first(until) = "In the first {until}";
     from_to(from, until) = "From {from} to {until}";
+    so_far(period) = "{period}, so far";
     gain_but_price(period, gain, price) = "{period}, {gain}, but {price}.";
     only(period, change) = "{period}, {change}.";
     and(first, second) = "{first} and {second}";
@@ -67,6 +68,7 @@ texts! {
     NOTHING_IS_LOST = "No write is lost.";
     NO_GAIN = "No gain in this run.";
     NO_PRICE = "No price in this run.";
+    NO_CLEAR_PRICE = "No clear price in this run.";
     NO_DIFFERENCE = "No measurable difference.";
     MAY_MATTER = "This change may matter after a fault, or under a higher load.";
     NODES_MAY_MATTER = "More nodes may matter after a fault, or under a higher load.";

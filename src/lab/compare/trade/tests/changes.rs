@@ -220,3 +220,36 @@ fn a_switch_during_an_incident_replays_it_with_the_buttons_table() {
     assert_eq!(lab.compare.trade.table(lab.run(Side::A)), pressed.compare.trade.table(pressed.run(Side::A)));
     assert!(headline(&mut lab).starts_with("Everyone is served. "), "{}", headline(&mut lab));
 }
+
+#[test]
+fn the_headings_count_a_node_that_has_joined() {
+    let mut lab = first_screen(3_000);
+    lab.apply(|lab| lab.add(Side::A, Newcomer::Node, &Place::Named("Delhi".to_owned())));
+    play_on(&mut lab, 3_000);
+    lab.apply(|lab| lab.remove(Side::A, "n2"));
+    try_remedies(&mut lab);
+    assert_eq!((headings(&lab), row(&lab, "nodes")), (["4 nodes".into(), "3 nodes".into()], [4.0, 3.0]));
+}
+
+#[test]
+fn a_rise_that_may_be_chance_is_no_clear_price() {
+    let mut lab = first_screen(5_000);
+    choose(&mut lab, Phrase::Replication, "one");
+    set(&mut lab, "cache_ms", 400.0);
+    let [old, new] = row(&lab, "stale");
+    assert!(new > old && rows(&lab).contains("(stale)"), "{old} and {new}: {}", rows(&lab));
+    assert!(headline(&mut lab).contains("No clear price in this run."), "{}", headline(&mut lab));
+}
+
+#[test]
+fn the_left_column_survives_a_pinned_sliders_return_to_it() {
+    let mut lab = first_screen(3_000);
+    lab.compare.pin.touch(&lab.workspace.runs[Side::A], "cache_ms");
+    lab.apply(|lab| lab.compare.pin.pin(&mut lab.workspace));
+    let left = ["1", "0", "2"].map(|position| {
+        lab.apply(|lab| lab.move_pin(position));
+        try_remedies(&mut lab);
+        headings(&lab)[0] == "No cache"
+    });
+    assert_eq!(left, [true, false, true]);
+}

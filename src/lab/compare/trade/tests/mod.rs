@@ -6,6 +6,7 @@ mod scaling;
 mod settings;
 mod table;
 mod trials;
+mod views;
 
 use netsplit_experiments::replication_modes::MODES;
 use netsplit_scenario::model::{Lock, Step, StepAction};

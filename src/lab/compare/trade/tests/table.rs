@@ -96,3 +96,31 @@ fn a_link_runs_the_previous_design_again() {
         );
     }
 }
+
+#[test]
+fn redo_brings_the_table_back() {
+    for has_frame_between in [true, false] {
+        let mut lab = traded();
+        let table = lab.compare.trade.table(lab.run(Side::A));
+        lab.undo();
+        if has_frame_between {
+            try_remedies(&mut lab);
+            assert!(!lab.compare.trade.has_table());
+        }
+        lab.redo();
+        try_remedies(&mut lab);
+        assert!(table.is_some() && lab.compare.trade.table(lab.run(Side::A)) == table);
+    }
+}
+
+#[test]
+fn an_embed_from_the_middle_of_the_period_says_that_its_counts_are_partial() {
+    let mut lab = traded();
+    for (seconds, ending) in [(7, "s, so far"), (11, "s")] {
+        lab.scrub(Time::ZERO + Span::from_s(seconds));
+        try_remedies(&mut lab);
+        let embed = by_link(&lab.workspace.address().expect("it fits").replace("#/lab/", "#/embed/"));
+        let table = embed.compare.trade.table(embed.run(Side::A)).expect("it is open");
+        assert_eq!(table.caption, format!("From 5.0\u{a0}s to 10.0\u{a0}{ending}"));
+    }
+}
