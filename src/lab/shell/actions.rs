@@ -12,6 +12,7 @@ use crate::results::meters::with_meters;
 use crate::state::geometry::Point;
 use crate::state::on_demand::Opaque;
 use crate::state::page::panels::Panel;
+use crate::state::page::saved_picture::Picture;
 use crate::state::run::causes::Subject;
 use crate::state::run::selection::{Selected, Target};
 use crate::state::run::side::Side;
@@ -193,7 +194,7 @@ impl Lab {
     }
 
     /// The picture that goes with a copied link: the table of all modes if it is open and complete, or else the map.
-    pub fn shared_picture(&mut self, side: Side, draw: DrawMap) -> pictures::Picture {
+    pub fn shared_picture(&mut self, side: Side, draw: DrawMap) -> Picture {
         if self.shows_modes_table() && self.compare.all_modes.is_complete(&self.workspace) {
             self.compare.all_modes.picture(self.run(side))
         } else {
@@ -202,7 +203,7 @@ impl Lab {
     }
 
     /// The map with its meters.
-    pub fn map_picture(&mut self, side: Side, draw: DrawMap) -> pictures::Picture {
+    pub fn map_picture(&mut self, side: Side, draw: DrawMap) -> Picture {
         let (mut picture, mut flights) = (self.picture(side), Vec::new());
         let width = picture.size.width - 2.0 * pictures::BAR_MARGIN;
         picture.key_space = self.design.sharding.bar(&self.workspace, side, width).map(Opaque::new);
@@ -212,7 +213,7 @@ impl Lab {
             pictures::of_stage(draw, self.run(side), self.workspace.shows_results(side), &picture, &flights);
         let (svg, size) =
             if self.shows_meters() { with_meters(&map, size, &self.still_meters()) } else { (map, size) };
-        pictures::Picture::new(&self.workspace, side, &svg, size)
+        pictures::with_caption(&self.workspace, side, &svg, size)
     }
 
     /// `key` has each mark on the map, and its meaning.

@@ -127,7 +127,7 @@ impl Lab {
         self.clock().playing
             || self.clock().rebuilding
             || self.compare.trade.is_preparing()
-            || page.shows_all_modes() && self.compare.all_modes.is_preparing()
+            || self.page().shows_all_modes() && self.compare.all_modes.is_preparing()
             || self.explain.follow.is_advancing()
             || self.inspect.is_catching_up(&self.workspace)
     }

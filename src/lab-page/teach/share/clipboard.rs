@@ -6,8 +6,8 @@ use std::rc::Rc;
 use gloo::utils::window;
 use js_sys::futures::{future_to_promise, spawn_local};
 use js_sys::{Array, Function, Object, Promise, Reflect};
+use netsplit_lab::state::page::saved_picture::Picture;
 use netsplit_lab::teach::share::Copied;
-use netsplit_lab::teach::share::pictures::Picture;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, HtmlCanvasElement};
 

@@ -14,11 +14,11 @@ use netsplit_sim::time::Time;
 
 use crate::design::setup::protocol::switch_mode;
 use crate::state::page::effect::Effect;
+use crate::state::page::saved_picture::file_name;
 use crate::state::run::side::Side;
 use crate::state::worker::trials::{Requester, WORKERS_FOR_A_TABLE, link_of};
 use crate::state::worker::tried::Job;
 use crate::state::workspace::Workspace;
-use crate::teach::share::files::file_name;
 
 /// Encoding all links at once would stall the map.
 const LINKS_PER_FRAME: u8 = WORKERS_FOR_A_TABLE;
@@ -129,7 +129,9 @@ impl AllModes {
     pub fn save(&self, workspace: &mut Workspace, side: Side, format: &str) {
         let (run, ending) = (&workspace.runs[side], format!("-modes.{format}"));
         workspace.out.push(match format {
-            "csv" => Effect::Save { name: file_name(run) + &ending, text: self.table.csv() },
+            "csv" => {
+                Effect::Save { name: file_name(run.session.scenario()) + &ending, text: self.table.csv() }
+            }
             _ => self.picture(run).save(&ending),
         });
     }

@@ -6,10 +6,8 @@ use netsplit_experiments::trial::Outcome;
 use super::AllModes;
 use crate::markup::escaped;
 use crate::state::geometry::Size;
+use crate::state::page::saved_picture::Picture;
 use crate::state::run::Run;
-use crate::teach::share::captioned::captioned;
-use crate::teach::share::files::file_name;
-use crate::teach::share::pictures::Picture;
 
 /// In pixels: the widths of the names and of the gap after a half, and the heights of the headings and a row.
 const NAMES: usize = 330;
@@ -83,7 +81,6 @@ impl AllModes {
             [&evidence, &self.notes(), Table::LEGEND, Table::METHOD].join(" "),
         );
         let size = Size { width: left(2) as f64, height: (HEAD + table.rows.len() * ROW) as f64 };
-        let (svg, size) = captioned(&svg, size, &title, &caption);
-        Picture { svg: netsplit_svg::flatten(&svg), size, title, name: file_name(run) }
+        Picture::new(run.session.scenario(), &svg, size, title, &caption)
     }
 }

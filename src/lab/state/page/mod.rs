@@ -12,6 +12,7 @@ pub mod menu_keys;
 pub mod outbox;
 pub mod panels;
 pub mod route;
+pub mod saved_picture;
 pub(crate) mod suffix;
 pub(crate) mod work;
 

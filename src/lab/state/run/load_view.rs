@@ -5,7 +5,6 @@ use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_shards::load::{self, Level, capacity};
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::Key;
 use netsplit_sim::setup::{KeyPick, Pace};
 use netsplit_sim::time::{Span, Time};
 

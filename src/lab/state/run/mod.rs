@@ -22,7 +22,7 @@ mod shard_view;
 pub(crate) mod sharding_code;
 mod shops;
 pub mod side;
-mod sites;
+pub(crate) mod sites;
 pub(crate) mod spotlight;
 pub(crate) mod texts;
 pub mod time_scale;

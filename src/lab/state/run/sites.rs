@@ -8,7 +8,7 @@ use netsplit_scenario::model::cities::{CITIES, City};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId, SiteId};
 use netsplit_sim::setup::Position;
-use netsplit_sim::sites::{Coordinates, Site, SiteAction};
+use netsplit_sim::sites::{Coordinates, SiteAction};
 
 use super::projection::{project, sum};
 use super::{Run, texts};

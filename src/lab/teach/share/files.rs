@@ -10,6 +10,7 @@ use crate::state::page::effect::Effect;
 use crate::state::page::job_queue::JobQueue;
 use crate::state::page::outbox::{Offer, Outbox, Tone};
 use crate::state::page::route::Route;
+use crate::state::page::saved_picture::file_name;
 use crate::state::run::Run;
 use crate::state::workspace::links::hex;
 use crate::units;
@@ -22,15 +23,7 @@ pub fn save_scenario(run: &Run, out: &mut Outbox) {
         hex(session.hash()),
         text::write(session.scenario()),
     );
-    out.push(Effect::Save { name: format!("{}.toml", file_name(run)), text });
-}
-
-/// The title, in letters that every system allows in a file name.
-pub(crate) fn file_name(run: &Run) -> String {
-    let title = run.session.scenario().title.to_lowercase();
-    let words = title.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
-    let name: String = ["netsplit"].into_iter().chain(words).collect::<Vec<_>>().join("-");
-    name.get(..49).unwrap_or(&name).trim_end_matches('-').to_owned()
+    out.push(Effect::Save { name: format!("{}.toml", file_name(run.session.scenario())), text });
 }
 
 pub fn save_csv(run: &mut Run, name: &str, data: Series, out: &mut Outbox) {

@@ -4,7 +4,6 @@ use netsplit_scenario::Session;
 use netsplit_scenario::link::percent_encoded;
 use netsplit_sim::time::Time;
 
-use super::files::file_name;
 use super::pictures::{DrawMap, of_stage};
 use super::qr_code::code;
 use crate::design::setup::headline::{note, sentence};
@@ -15,6 +14,7 @@ use crate::markup::escaped;
 use crate::results::meters::Meters;
 use crate::state::page::Page;
 use crate::state::page::effect::Effect;
+use crate::state::page::saved_picture::file_name;
 use crate::state::run::side::Side;
 use crate::state::run::{Accuracy, Run};
 use crate::state::workspace::Workspace;
@@ -73,6 +73,6 @@ impl Handout<'_> {
             "<!DOCTYPE html><html lang=\"en\"><meta charset=\"utf-8\"><title>{title}</title><style>{STYLE}</style><h1>{title}</h1>\
          <p>{words}</p>{map_image}<p class=\"key\">{key}</p>{diagram}<footer>{squares}<a href=\"{address}\">{address}</a></footer></html>\n"
         );
-        Effect::Save { name: format!("{}.html", file_name(run)), text }
+        Effect::Save { name: format!("{}.html", file_name(run.session.scenario())), text }
     }
 }

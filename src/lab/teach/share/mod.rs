@@ -1,6 +1,5 @@
 //! The card that shares a run: its link with a QR code, and a snippet for embedding it in other pages.
 
-pub(crate) mod captioned;
 pub mod embed;
 pub mod files;
 pub mod handout;

@@ -3,17 +3,14 @@
 use netsplit_shards::ring::Ring;
 use netsplit_sim::ids::OpId;
 
-use super::captioned::captioned;
-use super::files::file_name;
 use super::texts;
 use crate::design::setup::headline::sentence;
 use crate::design::sharding::ring::ring;
 use crate::inspect::views::spacetime::SpaceTime;
 use crate::map::flights::Flight;
 use crate::map::picture::MapPicture;
-use crate::markup::escaped;
 use crate::state::geometry::Size;
-use crate::state::page::effect::Effect;
+use crate::state::page::saved_picture::{Picture, file_name};
 use crate::state::run::Run;
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
@@ -61,43 +58,13 @@ pub(crate) fn of_diagram(run: &Run, spacetime: &SpaceTime, witness: Vec<OpId>) -
     };
     let title = spacetime.followed_title(run).unwrap_or_else(moment);
     let (svg, size) = spacetime.slide(witness, &title);
-    Picture { svg, size, title, name: file_name(run) }
+    Picture { svg, size, title, name: file_name(run.session.scenario()) }
 }
 
-/// A self-contained picture with its title and caption.
-pub struct Picture {
-    pub svg: String,
-    pub size: Size,
-    pub title: String,
-    /// The run's file name, without an ending.
-    pub name: String,
-}
-
-impl Picture {
-    pub(crate) fn new(workspace: &Workspace, side: Side, svg: &str, size: Size) -> Self {
-        let run = &workspace.runs[side];
-        let title = texts::step_at(run.title(), units::playhead(run.session.now()));
-        let caption = run.bookmark_here().map_or_else(|| sentence(run, &workspace.page), str::to_owned);
-        let (svg, size) = captioned(svg, size, &title, &caption);
-        Self { svg: netsplit_svg::flatten(&svg), size, title, name: file_name(run) }
-    }
-
-    /// `ending` is added to the run's file name, and decides the format.
-    pub fn save(self, ending: &str) -> Effect {
-        let (name, Size { width, height }) = (self.name + ending, self.size);
-        if ending.ends_with("svg") {
-            Effect::Save { name, text: self.svg }
-        } else {
-            Effect::SavePixels { name, svg: self.svg, width, height }
-        }
-    }
-
-    /// HTML that shows the picture at `source`, linked to `address`. The link is repeated as text, because some editors drop
-    /// pasted images.
-    pub fn linked(&self, source: &str, address: &str) -> String {
-        let (title, address, width) = (escaped(&self.title), escaped(address), self.size.width);
-        format!(
-            "<a href=\"{address}\"><img src=\"{source}\" alt=\"{title}\" width=\"{width:.0}\"></a><br><a href=\"{address}\">{title}</a>"
-        )
-    }
+/// A picture of the map, with the run's title and a caption.
+pub(crate) fn with_caption(workspace: &Workspace, side: Side, svg: &str, size: Size) -> Picture {
+    let run = &workspace.runs[side];
+    let title = texts::step_at(run.title(), units::playhead(run.session.now()));
+    let caption = run.bookmark_here().map_or_else(|| sentence(run, &workspace.page), str::to_owned);
+    Picture::new(run.session.scenario(), svg, size, title, &caption)
 }
