@@ -15,6 +15,9 @@ use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
 use crate::state::workspace::editing::Reach;
 
+/// The prefix of a client's control whose name the protocol has too, such as a timeout.
+const OF_CLIENT: &str = "client_";
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Settings {
     /// The protocol's parameters, without its deliberate flaw.
@@ -48,6 +51,12 @@ pub fn controls(run: &Run, of: Settings) -> Vec<Control> {
                 controls::workload(client, &run.names.nodes, is_sharded, form);
             }));
             all.retain_mut(|control| keep_supported_levels(run, control));
+            let parameters = run.session.about().parameters;
+            for Control { name, .. } in &mut all {
+                if parameters.iter().any(|parameter| parameter.id == name.trim_end_matches("_ms")) {
+                    name.insert_str(0, OF_CLIENT);
+                }
+            }
             all
         }
     }
@@ -161,7 +170,7 @@ pub(super) fn set_scenario(
 ) -> bool {
     let old = workspace.runs[side].scenario_now();
     let (mut new, is_sharded) = (old.clone(), workspace.runs[side].session.is_sharded());
-    let known = enter(name, entry, |form| {
+    let known = enter(name.trim_start_matches(OF_CLIENT), entry, |form| {
         controls::network(&mut new.network, form);
         if let Some(first) = clients.first() {
             let mut pace = new.clients[first.index()].pace;

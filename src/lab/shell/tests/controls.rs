@@ -37,6 +37,23 @@ fn every_control_of_the_lab_can_be_entered_at_the_start_and_later() {
 }
 
 #[test]
+fn the_timeout_of_the_clients_is_not_that_of_the_protocol() {
+    for chosen in [None, Some(ClientId(0))] {
+        let mut lab = lab();
+        lab.apply(|lab| {
+            lab.choose_entry(Side::A, crate::design::setup::headline::Phrase::Replication, "raft")
+        });
+        lab.design.setup.choose_client(Side::A, chosen);
+        let protocol = lab.run(Side::A).session.scenario().protocol.clone();
+        let controls = settings::controls(lab.run(Side::A), Settings::Client(ClientId(0)));
+        let timeout = controls.iter().find(|control| control.name.ends_with("timeout_ms")).unwrap();
+        lab.enter(&timeout.name, &Entry::Number(777.0), true);
+        let scenario = lab.run(Side::A).session.scenario();
+        assert_eq!((scenario.clients[0].timeout.as_ms(), &scenario.protocol), (777.0, &protocol));
+    }
+}
+
+#[test]
 fn a_change_belongs_to_the_scenario_at_the_start_and_to_the_script_later() {
     let mut lab = lab();
     lab.enter("loss", &Entry::Number(5.0), true);
