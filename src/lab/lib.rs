@@ -16,9 +16,9 @@ pub mod state;
 pub mod teach;
 mod texts;
 
+pub use netsplit_content::markup;
 pub use netsplit_scenario::describe;
 pub use netsplit_scenario::describe::{queries, units};
-pub use netsplit_scenes::markup;
 
 pub use shell::{Lab, Preferences, To};
 pub use state::page::effect::{Effect, Theme};

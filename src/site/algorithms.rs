@@ -2,14 +2,14 @@
 
 use std::path::Path;
 
+use netsplit_content::chapters::{Book, Placed};
+use netsplit_content::scene::read::{items, items_of, texts};
+use netsplit_content::terms::slug;
 use netsplit_scenario::format::fields::{Fields, Reader};
 use netsplit_scenario::format::files::read_folder;
 use netsplit_scenario::format::toml_tree;
 use netsplit_scenario::format::tree::{Tree, Value};
 use netsplit_scenario::problem::{Problem, did_you_mean};
-use netsplit_scenes::chapters::{Book, Placed};
-use netsplit_scenes::scene::read::{items, items_of, texts};
-use netsplit_scenes::terms::slug;
 
 use crate::content::lines;
 

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::{fs, io};
 
-use netsplit_scenes::scene::cache::Cache;
+use netsplit_content::scene::cache::Cache;
 
 const FOLDER_PREFIX: &str = "netsplit-site-cache-";
 

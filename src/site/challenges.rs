@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
+use netsplit_content::scene::cache::Cache;
 use netsplit_gradebook::assignment::Goal;
 use netsplit_gradebook::assignment::judge::Reached;
 use netsplit_gradebook::level::{self, Level};
 use netsplit_scenario::format::files::FileProblem;
-use netsplit_scenes::scene::cache::Cache;
 
 use crate::cache::BuildCache;
 use crate::content::lines;

@@ -4,12 +4,12 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use netsplit_content::Scene;
+use netsplit_content::chapters::{Book, Chapter, Placed};
+use netsplit_content::course::{self, Lesson};
+use netsplit_content::terms::{self, See, Term};
 use netsplit_exercises::Exercise;
 use netsplit_scenario::format::files::{FileProblem, read_text};
-use netsplit_scenes::Scene;
-use netsplit_scenes::chapters::{Book, Chapter, Placed};
-use netsplit_scenes::course::{self, Lesson};
-use netsplit_scenes::terms::{self, See, Term};
 
 use crate::algorithms::{self, Algorithm};
 use crate::cache::BuildCache;

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use netsplit_content::Scene;
+use netsplit_content::catalogue::cover::{cover, diagram_cover, quiz_cover, slider_cover};
+use netsplit_content::catalogue::sites;
+use netsplit_content::cluster::Guide;
+use netsplit_content::scene::Stage;
+use netsplit_content::terms::slug;
 use netsplit_scenario::model::Scenario;
-use netsplit_scenes::Scene;
-use netsplit_scenes::catalogue::cover::{cover, diagram_cover, quiz_cover, slider_cover};
-use netsplit_scenes::catalogue::sites;
-use netsplit_scenes::cluster::Guide;
-use netsplit_scenes::scene::Stage;
-use netsplit_scenes::terms::slug;
 use yew::Html;
 
 use crate::content::{Content, read_file};

@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
+use netsplit_content::terms;
 use netsplit_exercises::{Exercise, address};
 use netsplit_scenario::format::files::with_file_name;
-use netsplit_scenes::terms;
 
 use crate::content::{Content, lines, read_file};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use netsplit_scenes::scene::{Stage, pack};
+use netsplit_content::scene::{Stage, pack};
 
 use crate::cache::BuildCache;
 use crate::content::Content;

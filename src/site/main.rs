@@ -31,8 +31,8 @@ mod tests;
 use std::path::Path;
 use std::process::ExitCode;
 
-use netsplit_scenes::scene::pack;
-use netsplit_scenes::terms;
+use netsplit_content::scene::pack;
+use netsplit_content::terms;
 use netsplit_site_frame::assets;
 
 use crate::cache::BuildCache;

@@ -1,8 +1,8 @@
 //! Where the chapters and scenes lead on the page of practice questions.
 
+use netsplit_content::chapters::{Card, Chapter};
 use netsplit_practice::{KINDS, Kind};
 use netsplit_scenario::problem::{Problem, did_you_mean, one_of};
-use netsplit_scenes::chapters::{Card, Chapter};
 
 const PAGE: &str = "practice/";
 pub(crate) const TEST_YOURSELF: &str = "Test yourself";

@@ -1,10 +1,10 @@
 //! Lists the terms, scenes, algorithms, challenges, exercises, lab examples, lesson plans and the manual for the search, each with the texts that it is found by.
 
+use netsplit_content::chapters::Placed;
+use netsplit_content::course::Lesson;
+use netsplit_content::search::{self, Entry, Field};
+use netsplit_content::terms::linked;
 use netsplit_exercises::{Exercise, address};
-use netsplit_scenes::chapters::Placed;
-use netsplit_scenes::course::Lesson;
-use netsplit_scenes::search::{self, Entry, Field};
-use netsplit_scenes::terms::linked;
 
 use crate::algorithms::Algorithm;
 use crate::challenges::{self, Challenge};

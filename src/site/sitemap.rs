@@ -1,6 +1,6 @@
 //! The files that need the site's public address: the sitemap, and the list of preview images to draw.
 
-use netsplit_scenes::markup::escaped;
+use netsplit_content::markup::escaped;
 use serde_json::json;
 
 use crate::covers;

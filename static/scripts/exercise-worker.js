@@ -1,4 +1,4 @@
-// Starts the worker that runs an exercise's tests. It has the same module as the page (src/learning/exercise-page/worker.rs).
+// Starts the worker that runs an exercise's tests. It has the same module as the page (src/learning/workbench-page/worker.rs).
 importScripts('../netsplit-course.js', 'engine.js');
 (() => {
   'use strict';

@@ -18,7 +18,7 @@ pub(crate) mod sweep;
 mod validate;
 
 use clap::CommandFactory;
-use netsplit_scenes::scene::Stage;
+use netsplit_content::scene::Stage;
 
 use crate::Watcher;
 use crate::arguments::{Arguments, Command};
@@ -44,11 +44,11 @@ pub(crate) fn execute(command: Command, read: ReadFile<'_>, watcher: Watcher<'_>
         Command::Faults(options) => faults::faults(&options, read),
         Command::LabScenes { folder } => pack::pack(folder.as_ref(), Stage::Cluster),
         Command::Scenes { folder, first: true } => {
-            pack::packed(netsplit_scenes::scene::pack::pack_first(folder.as_ref()))
+            pack::packed(netsplit_content::scene::pack::pack_first(folder.as_ref()))
         }
         Command::Scenes { folder, first: false } => pack::pack(folder.as_ref(), Stage::Theatre),
-        Command::Glossary { folder } => pack::packed(netsplit_scenes::terms::pack(folder.as_ref())),
-        Command::LessonPlans { folder } => pack::packed(netsplit_scenes::course::page(folder.as_ref())),
+        Command::Glossary { folder } => pack::packed(netsplit_content::terms::pack(folder.as_ref())),
+        Command::LessonPlans { folder } => pack::packed(netsplit_content::course::page(folder.as_ref())),
         Command::Grade(options) => grade::grade(&options, read, watcher),
         Command::Link { file, until, site } => convert::to_link(&file, until, site.as_deref(), read),
         Command::Text { link, json } => convert::to_text(&link, json, read),

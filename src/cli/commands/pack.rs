@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
+use netsplit_content::chapters::{section_names, unknown_section};
+use netsplit_content::scene::{Stage, pack};
 use netsplit_scenario::format::files::FileProblem;
-use netsplit_scenes::chapters::{section_names, unknown_section};
-use netsplit_scenes::scene::{Stage, pack};
 
 use crate::reply::Reply;
 

@@ -57,7 +57,7 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
     let label = match (mark.trouble, handle) {
         (Some(trouble), Some(handle)) if !mark.is_small || picture.is_tiled => {
             let (onclick, onkeydown) = handle.press_or_key(move |lab, side| {
-                lab.explain.stepper.open(&mut lab.workspace, side, trouble.subject())
+                lab.explain.stepper.open(&mut lab.workspace, side, trouble.subject());
             });
             html! {
                 <g class="why-button" role="button" data-why={endpoint.name.clone()} {onclick} {onkeydown}

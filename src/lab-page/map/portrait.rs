@@ -1,8 +1,8 @@
 //! A client's face in a disc. The disc has the colour of the client's state, which the client's label says in words.
 
+use netsplit_content::faces::{self, CAST, MIDDLE, Mood, Part};
 use netsplit_lab::map::picture::Portrait;
 use netsplit_lab::state::geometry::Point;
-use netsplit_scenes::faces::{self, CAST, MIDDLE, Mood, Part};
 
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::shapes::{circle, path, translate};

@@ -251,7 +251,7 @@ impl MapState {
         let run = &workspace.runs[self.side];
         if let Some(Target::Message(message)) = self.menu
             && !workspace.clock.rebuilding
-            && !run.flight(message).is_some()
+            && run.flight(message).is_none()
         {
             self.close_menu(workspace);
         }

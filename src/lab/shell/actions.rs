@@ -59,7 +59,7 @@ impl Lab {
         }
         match command {
             Command::One(Action::Reshape(change)) => {
-                self.design.sharding.reshape(workspace, side, change.clone())
+                self.design.sharding.reshape(workspace, side, change.clone());
             }
             Command::One(action) => _ = workspace.act(side, action.clone()),
             Command::All(actions) => workspace.act_all(side, actions.clone()),

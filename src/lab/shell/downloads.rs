@@ -51,7 +51,7 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
     mark_map: |lab, side, picture| lab.teach.assignments.mark_map(&lab.workspace, lab.map(side), picture),
     prepare_steps: Lab::prepare_steps,
     draw_step: |lab, side, picture| {
-        lab.explain.stepper.draw(&lab.explain.story, side, lab.map(side), picture)
+        lab.explain.stepper.draw(&lab.explain.story, side, lab.map(side), picture);
     },
     mark_status: |lab, status| lab.teach.assignments.mark_status(&lab.workspace, status),
     headline: |lab, live| lab.compare.trade.headline(&lab.workspace, lab.map(Side::A), live),

@@ -69,7 +69,7 @@ impl Lab {
         match (event, self.teaching_tools) {
             (Event::ClientClicked(client), _) => self.follow_client(*client),
             (Event::Blocked(gesture), _) => {
-                self.teach.guided.on_blocked_gesture(&mut self.workspace, gesture)
+                self.teach.guided.on_blocked_gesture(&mut self.workspace, gesture);
             }
             (Event::Reverted(edit), Some(tools)) => (tools.revert)(self, edit),
             (Event::AssignmentReopened(code), Some(tools)) => (tools.open_assignment)(self, code, None, true),

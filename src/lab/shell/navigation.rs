@@ -1,9 +1,9 @@
 //! Opens an address, which may involve a run, an assignment, a presentation and a guided scene.
 
+use netsplit_content::Press;
 use netsplit_gradebook::assignment::{Assignment, code_in, exercises, puzzles};
 use netsplit_gradebook::files::Document;
 use netsplit_gradebook::level;
-use netsplit_scenes::Press;
 
 use super::{Lab, texts};
 use crate::design::setup;

@@ -29,7 +29,7 @@ impl Lab {
             JobQueue::Solutions(worker) => self.teach.assignments.on_test_report(out, worker, report),
             JobQueue::Export => files::on_export_report(report, out),
             JobQueue::Lines => {
-                self.inspect.views.0.iter_mut().for_each(|views| views.code.lines.on_report(&report))
+                self.inspect.views.0.iter_mut().for_each(|views| views.code.lines.on_report(&report));
             }
             JobQueue::Scenario => {
                 if let Some((name, route)) = files::on_scenario_report(report, out) {
@@ -98,7 +98,7 @@ impl Lab {
             match task {
                 Task::Try { requester: Requester::Sweep, .. } => self.compare.sweep.start(workspace, side),
                 Task::Hunt { .. } | Task::Answer { .. } => {
-                    self.check.fault_search.start(workspace, side, cores)
+                    self.check.fault_search.start(workspace, side, cores);
                 }
                 Task::Measure { group, .. } => {
                     self.check
@@ -111,7 +111,7 @@ impl Lab {
                 Task::ReadScenario { .. } => out.push(Effect::Work(JobQueue::Scenario, task)),
                 Task::Export { .. } => out.push(Effect::Work(JobQueue::Export, task)),
                 Task::FindLines { .. } => {
-                    self.inspect.views[side].code.lines.request(&workspace.runs[side], out)
+                    self.inspect.views[side].code.lines.request(&workspace.runs[side], out);
                 }
                 Task::Mark { .. } => self.teach.assignments.regrade(workspace),
                 // The whole class has been resumed above.

@@ -68,7 +68,7 @@ impl Teach {
                 self.present.revert(&mut workspace.out, from, own, linked.as_deref());
             }
             (_, Work::Unfinished { line, index, .. }) => {
-                self.unfinished.revert(&mut workspace.out, line, *index)
+                self.unfinished.revert(&mut workspace.out, line, *index);
             }
             (_, to) => self.assignments.revert(workspace, to),
         }

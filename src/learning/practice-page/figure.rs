@@ -1,10 +1,10 @@
 //! Draws a question's table or map, with the inputs on it. The choices that have no place on it form a row of their own.
 
+use netsplit_content::figures::{self, Window};
+use netsplit_content::theatre::picture::Picture;
 use netsplit_practice::Question;
 use netsplit_practice::figure::{Cell, Event, Figure, Map, Mark, Row, Shape, Table};
 use netsplit_practice::question::{Entry, Field, Form, Marking};
-use netsplit_scenes::figures::{self, Window};
-use netsplit_scenes::theatre::picture::Picture;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

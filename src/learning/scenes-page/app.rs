@@ -5,8 +5,8 @@ use std::rc::Rc;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
-use netsplit_scenes::player::playthrough::Playthrough;
-use netsplit_scenes::{Bundle, Performer, Press, Scene};
+use netsplit_content::player::playthrough::Playthrough;
+use netsplit_content::{Bundle, Performer, Press, Scene};
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
@@ -225,7 +225,7 @@ impl<P: Staged> Component for App<P> {
 /// For a slide, which has no end card.
 fn takeaway(scene: &Scene) -> String {
     let name = scene.example.split_inclusive(". ").next().unwrap_or_default();
-    format!("{} {}", scene.card, netsplit_scenes::terms::plain(name)).trim().to_owned()
+    format!("{} {}", scene.card, netsplit_content::terms::plain(name)).trim().to_owned()
 }
 
 impl<P: Staged> App<P> {

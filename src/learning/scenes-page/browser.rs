@@ -2,9 +2,9 @@
 
 use js_sys::futures::JsFuture;
 use netsplit_browser::Storage;
-use netsplit_scenes::player::playthrough::LINK_PREFIX;
-use netsplit_scenes::theatre::shape::ROUTE;
-use netsplit_scenes::{Press, Scene};
+use netsplit_content::player::playthrough::LINK_PREFIX;
+use netsplit_content::theatre::shape::ROUTE;
+use netsplit_content::{Press, Scene};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement, KeyboardEvent, PointerEvent, Response, Window};
 

@@ -1,9 +1,9 @@
 //! The stage of a diagram scene: the result line, and the editable diagram below it.
 
+use netsplit_content::diagram::DiagramPlayer;
+use netsplit_content::{Performer, Press};
 use netsplit_diagram::Canvas;
 use netsplit_diagram_page::{DiagramView, Input};
-use netsplit_scenes::diagram::DiagramPlayer;
-use netsplit_scenes::{Performer, Press};
 use yew::prelude::*;
 
 use crate::app::{Props, Reaction, Staged};

@@ -1,6 +1,6 @@
 //! Plays a drawn scene, a diagram scene or a slider scene in the browser.
 //!
-//! [`netsplit_scenes`] decides what is shown, and these components draw it and pass on presses. The page around them is
+//! [`netsplit_content`] decides what is shown, and these components draw it and pass on presses. The page around them is
 //! written by the `site` crate, which also renders [`FirstPicture`], so that it is visible before the program has loaded.
 
 mod app;
@@ -17,13 +17,13 @@ mod tests;
 
 use std::rc::Rc;
 
-use netsplit_scenes::diagram::DiagramPlayer;
-use netsplit_scenes::player::bundle::{COURSE, all_drawings};
-use netsplit_scenes::scene::pack::unpack_for_page;
-use netsplit_scenes::slider::SliderPlayer;
-use netsplit_scenes::theatre::drawing::Drawing;
-use netsplit_scenes::theatre::picture::picture;
-use netsplit_scenes::{Bundle, Player, Scene, scene};
+use netsplit_content::diagram::DiagramPlayer;
+use netsplit_content::player::bundle::{COURSE, all_drawings};
+use netsplit_content::scene::pack::unpack_for_page;
+use netsplit_content::slider::SliderPlayer;
+use netsplit_content::theatre::drawing::Drawing;
+use netsplit_content::theatre::picture::picture;
+use netsplit_content::{Bundle, Player, Scene, scene};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,9 +2,9 @@
 
 use crate::app::{Reaction, Staged};
 use crate::{browser, texts};
-use netsplit_scenes::theatre::picture::{Picture, picture};
-use netsplit_scenes::theatre::shape::{At, PROPER_NAME, SWIPE, Shape};
-use netsplit_scenes::{Player, Press};
+use netsplit_content::theatre::picture::{Picture, picture};
+use netsplit_content::theatre::shape::{At, PROPER_NAME, SWIPE, Shape};
+use netsplit_content::{Player, Press};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -1,6 +1,6 @@
 //! Shows the reader's step in a scene, with a button that goes back.
 
-use netsplit_scenes::Scene;
+use netsplit_content::Scene;
 use yew::prelude::*;
 
 use crate::texts;

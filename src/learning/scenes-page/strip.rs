@@ -1,10 +1,10 @@
 //! The strip below the stage: the caption and the buttons.
 
 use crate::texts;
-use netsplit_scenes::Button;
-use netsplit_scenes::Press;
-use netsplit_scenes::faces;
-use netsplit_scenes::scene::{Scene, display_name};
+use netsplit_content::Button;
+use netsplit_content::Press;
+use netsplit_content::faces;
+use netsplit_content::scene::{Scene, display_name};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

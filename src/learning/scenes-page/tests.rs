@@ -1,6 +1,6 @@
 //! Renders the components to HTML.
 
-use netsplit_scenes::{Button, Press};
+use netsplit_content::{Button, Press};
 use yew::LocalServerRenderer;
 
 use crate::strip::{Props, Strip};

@@ -2,12 +2,12 @@
 
 use std::ops::RangeInclusive;
 
+use netsplit_content::runs::Variant;
+use netsplit_content::scene::read::{items, items_of, texts};
 use netsplit_scenario::format::fields::{Fields, Reader, whole};
 use netsplit_scenario::format::toml_tree;
 use netsplit_scenario::format::tree::Tree;
 use netsplit_scenario::problem::Problem;
-use netsplit_scenes::runs::Variant;
-use netsplit_scenes::scene::read::{items, items_of, texts};
 
 use super::choice::Choice;
 use super::moment::{Moment, Picture};

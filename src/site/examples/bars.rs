@@ -1,6 +1,6 @@
 //! Draws the measured values below a picture as bars.
 
-use netsplit_scenes::markup::escaped;
+use netsplit_content::markup::escaped;
 
 use super::answer::Answer;
 use super::play::Played;

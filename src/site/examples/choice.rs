@@ -1,9 +1,9 @@
 //! The part of an answer that compares two designs in the same three situations.
 
+use netsplit_content::runs::Variant;
+use netsplit_content::scene::read::{items, items_of, texts};
 use netsplit_scenario::format::fields::Fields;
 use netsplit_scenario::metrics::difference::Quantity;
-use netsplit_scenes::runs::Variant;
-use netsplit_scenes::scene::read::{items, items_of, texts};
 use netsplit_sim::time::Time;
 
 use super::answer::{MOMENTS, exactly};

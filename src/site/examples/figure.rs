@@ -1,6 +1,6 @@
 //! A moment of an answer, as a page shows it.
 
-use netsplit_scenes::terms::{Term, plain};
+use netsplit_content::terms::{Term, plain};
 use yew::prelude::*;
 
 use super::answer::{Answer, MOMENTS};

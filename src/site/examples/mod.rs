@@ -12,11 +12,11 @@ mod text;
 
 use std::path::{Path, PathBuf};
 
+use netsplit_content::runs::Runs;
+use netsplit_content::terms::{GLOSSARY, linked};
 use netsplit_scenario::format::files::with_file_name;
 use netsplit_scenario::format::toml_tree;
 use netsplit_scenario::format::tree::{Tree, Value, field, text_field};
-use netsplit_scenes::runs::Runs;
-use netsplit_scenes::terms::{GLOSSARY, linked};
 
 use self::answer::Answer;
 use self::choice::Choice;

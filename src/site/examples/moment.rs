@@ -1,8 +1,8 @@
 //! A moment of an answer's run: its caption, its claims and its picture.
 
+use netsplit_content::runs::Variant;
+use netsplit_content::scene::read::{items, items_of, texts};
 use netsplit_scenario::format::fields::Fields;
-use netsplit_scenes::runs::Variant;
-use netsplit_scenes::scene::read::{items, items_of, texts};
 use netsplit_sim::time::Time;
 
 use super::answer::whole_between;

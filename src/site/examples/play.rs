@@ -2,12 +2,12 @@
 
 use std::cell::RefCell;
 
+use netsplit_content::runs::verify_claim;
 use netsplit_scenario::claims::condition::{Expression, Measure};
 use netsplit_scenario::claims::measure::Window;
 use netsplit_scenario::claims::template;
 use netsplit_scenario::link::{self, SharedRun};
 use netsplit_scenario::{Scenario, Session};
-use netsplit_scenes::runs::verify_claim;
 use serde::{Deserialize, Serialize};
 
 use super::answer::Answer;

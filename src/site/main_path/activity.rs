@@ -1,7 +1,7 @@
 //! A scene, quiz, level or exercise, described in one form for the links that lead to it.
 
+use netsplit_content::chapters::{Chapter, Placed};
 use netsplit_exercises::{Exercise, address};
-use netsplit_scenes::chapters::{Chapter, Placed};
 
 use crate::challenges::Challenge;
 use crate::exercises::progress_id;

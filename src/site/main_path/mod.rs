@@ -3,9 +3,9 @@
 mod activity;
 pub(crate) mod view;
 
+use netsplit_content::chapters::{Chapter, Target};
 use netsplit_practice::scenes_of_quiz;
 use netsplit_scenario::problem::{Problem, did_you_mean, one_of};
-use netsplit_scenes::chapters::{Chapter, Target};
 
 use crate::content::Content;
 pub(crate) use activity::Activity;

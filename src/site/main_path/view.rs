@@ -1,6 +1,6 @@
 //! The main path on the pages: its counter, its buttons and its overview. `static/scripts/site/resume.js` adapts them to the reader's progress.
 
-use netsplit_scenes::chapters::Chapter;
+use netsplit_content::chapters::Chapter;
 use yew::prelude::*;
 
 use super::{Activity, Position, activities, first, has_scene};

@@ -1,6 +1,6 @@
 //! Renders an article as HTML. The library does that, except for the elements that differ on the site.
 
-use netsplit_scenes::markup::escaped;
+use netsplit_content::markup::escaped;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::links::{Picture, Target};

@@ -1,6 +1,6 @@
 //! An algorithm on one screen: its state, its messages and its rules.
 
-use netsplit_scenes::chapters::Placed;
+use netsplit_content::chapters::Placed;
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use netsplit_scenes::chapters::{Chapter, Placed, Section};
-use netsplit_scenes::player::bundle::COURSE;
-use netsplit_scenes::slider::SliderPlayer;
-use netsplit_scenes::{Performer, Scene};
+use netsplit_content::chapters::{Chapter, Placed, Section};
+use netsplit_content::player::bundle::COURSE;
+use netsplit_content::slider::SliderPlayer;
+use netsplit_content::{Performer, Scene};
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

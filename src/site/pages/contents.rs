@@ -1,7 +1,7 @@
 //! The table of contents: each chapter's main path, with its optional scenes folded away. `static/scripts/site/resume.js` opens
 //! the reader's current chapter.
 
-use netsplit_scenes::chapters::{Chapter, Placed, Section};
+use netsplit_content::chapters::{Chapter, Placed, Section};
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The page that closes the book: the ideas that run through all chapters, the reader's progress, and where to go next.
 
-use netsplit_scenes::chapters::{Chapter, Placed, Theme};
+use netsplit_content::chapters::{Chapter, Placed, Theme};
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! An example's page: its question, its answer in words and pictures, and one contrasting setting. A choice has its own body.
 
-use netsplit_scenes::terms::{plain, slug};
+use netsplit_content::terms::{plain, slug};
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

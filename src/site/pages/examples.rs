@@ -1,7 +1,7 @@
 //! The questions that the examples answer: all of them on one page, and a chapter's on its page.
 
-use netsplit_scenes::chapters::Chapter;
-use netsplit_scenes::terms::slug;
+use netsplit_content::chapters::Chapter;
+use netsplit_content::terms::slug;
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
-//! An exercise's page: its task, the place where `src/learning/exercise-page` runs, and the texts that this program shows later.
+//! An exercise's page: its task, the place where `src/learning/workbench-page` runs, and the texts that this program shows later.
 
+use netsplit_content::player::bundle::COURSE;
 use netsplit_exercises::{Example, Exercise, address};
-use netsplit_scenes::player::bundle::COURSE;
 use netsplit_site_frame::Area;
 use netsplit_workbench::api;
 use yew::prelude::*;

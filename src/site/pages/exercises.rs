@@ -1,7 +1,7 @@
 //! The list of the exercises, and each chapter's part of it.
 
+use netsplit_content::chapters::Chapter;
 use netsplit_exercises::{Exercise, address};
-use netsplit_scenes::chapters::Chapter;
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The pages at the site's earlier addresses. `static/scripts/site/forward.js` follows the link that matches the fragment.
 
-use netsplit_scenes::scene::Stage;
+use netsplit_content::scene::Stage;
 use yew::prelude::*;
 
 use crate::content::Content;

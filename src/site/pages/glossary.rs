@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use netsplit_scenes::Scene;
-use netsplit_scenes::catalogue::cover::{Illustration, illustration};
-use netsplit_scenes::chapters::Placed;
-use netsplit_scenes::scene::Stage;
-use netsplit_scenes::search::UNLIKE;
-use netsplit_scenes::terms::{See, Term, plain, slug};
+use netsplit_content::Scene;
+use netsplit_content::catalogue::cover::{Illustration, illustration};
+use netsplit_content::chapters::Placed;
+use netsplit_content::scene::Stage;
+use netsplit_content::search::UNLIKE;
+use netsplit_content::terms::{See, Term, plain, slug};
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

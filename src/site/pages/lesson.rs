@@ -1,7 +1,7 @@
 //! A lesson plan's page: the links that present it, the teacher's notes, and the exercises.
 
-use netsplit_scenes::course::{Lesson, Question};
-use netsplit_scenes::terms::See;
+use netsplit_content::course::{Lesson, Question};
+use netsplit_content::terms::See;
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

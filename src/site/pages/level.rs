@@ -1,9 +1,9 @@
 //! A level's page: its starting cluster, brief, goals and rules. The hints and the solution are only in the lab.
 
+use netsplit_content::catalogue::sites;
 use netsplit_gradebook::assignment::Goal;
 use netsplit_gradebook::assignment::judge::Reached;
 use netsplit_gradebook::level::Incident;
-use netsplit_scenes::catalogue::sites;
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

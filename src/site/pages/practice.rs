@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_content::chapters::Chapter;
+use netsplit_content::course::Lesson;
+use netsplit_content::player::bundle::COURSE;
 use netsplit_practice::address::{MIXED, SECTIONS};
 use netsplit_practice::{KINDS, Kind, scenes_of_quiz};
-use netsplit_scenes::chapters::Chapter;
-use netsplit_scenes::course::Lesson;
-use netsplit_scenes::player::bundle::COURSE;
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

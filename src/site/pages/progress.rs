@@ -1,6 +1,6 @@
 //! The page that shows the reader's progress, and moves it to another browser. The scripts in `static/scripts/progress/` run it.
 
-use netsplit_scenes::chapters::Chapter;
+use netsplit_content::chapters::Chapter;
 use yew::prelude::*;
 
 use crate::content::Content;

@@ -1,6 +1,6 @@
 //! The page of the quiz on a chapter's main path.
 
-use netsplit_scenes::chapters::Chapter;
+use netsplit_content::chapters::Chapter;
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

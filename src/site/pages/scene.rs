@@ -5,13 +5,13 @@
 
 use std::rc::Rc;
 
-use netsplit_scenes::Scene;
-use netsplit_scenes::catalogue::embed::{EMBED_QUERY, Host};
-use netsplit_scenes::chapters::Placed;
-use netsplit_scenes::player::bundle::COURSE;
-use netsplit_scenes::scene::{LAB, Stage};
-use netsplit_scenes::slider::setup::Setup;
-use netsplit_scenes::terms::{plain, slug};
+use netsplit_content::Scene;
+use netsplit_content::catalogue::embed::{EMBED_QUERY, Host};
+use netsplit_content::chapters::Placed;
+use netsplit_content::player::bundle::COURSE;
+use netsplit_content::scene::{LAB, Stage};
+use netsplit_content::slider::setup::Setup;
+use netsplit_content::terms::{plain, slug};
 use netsplit_scenes_page::{FirstDiagram, FirstPicture, FirstSlider};
 use netsplit_site_frame::Area;
 use yew::prelude::*;

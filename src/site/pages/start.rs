@@ -1,7 +1,7 @@
 //! The start page: one line that says what Netsplit is, a scene to play, and the ways into the site.
 
-use netsplit_scenes::chapters::Chapter;
-use netsplit_scenes::player::bundle::{START_PAGE, fits_start_page};
+use netsplit_content::chapters::Chapter;
+use netsplit_content::player::bundle::{START_PAGE, fits_start_page};
 use yew::prelude::*;
 
 use super::scene::{player, with_player};

@@ -1,7 +1,7 @@
 //! A chapter's last page: the reader's results, the next step, and a printable sheet of all takeaways.
 //! `static/scripts/site/predictions.js` fills in the predictions.
 
-use netsplit_scenes::chapters::{Chapter, Placed, Section};
+use netsplit_content::chapters::{Chapter, Placed, Section};
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The page for teachers: lesson plans, their own lessons, assignments, grading, embedding, offline use and the manual.
 
-use netsplit_scenes::course::Lesson;
+use netsplit_content::course::Lesson;
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 

@@ -3,10 +3,10 @@
 use std::cell::Cell;
 use std::fs;
 
+use netsplit_content::scene::cache::Cache;
+use netsplit_content::scene::pack::{SceneFile, for_stage, for_stage_cached};
+use netsplit_content::scene::{Stage, read};
 use netsplit_scenario::format::toml_tree;
-use netsplit_scenes::scene::cache::Cache;
-use netsplit_scenes::scene::pack::{SceneFile, for_stage, for_stage_cached};
-use netsplit_scenes::scene::{Stage, read};
 
 use super::{ADDRESS, BuildCache, CACHE, MANUAL, SITE, TERMS, content_folder, files, real_scene, with_added};
 

@@ -15,9 +15,9 @@ mod steps;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
-use netsplit_scenes::player::bundle::all_drawings;
-use netsplit_scenes::scene::pack::{SceneFile, unpack, validate};
-use netsplit_scenes::terms;
+use netsplit_content::player::bundle::all_drawings;
+use netsplit_content::scene::pack::{SceneFile, unpack, validate};
+use netsplit_content::terms;
 
 use super::{BuildCache, Files, files, run, sitemap};
 use crate::content::Content;

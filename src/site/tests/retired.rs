@@ -1,7 +1,7 @@
 //! The “Go deeper” parts that once played in the lab: their addresses, their ticks, and authors' files that name them.
 
-use netsplit_scenes::scene::pack::moved_ids;
-use netsplit_scenes::terms;
+use netsplit_content::scene::pack::moved_ids;
+use netsplit_content::terms;
 
 use super::{CACHE, Content, MANUAL, SITE, between, files, real_scene, with_added};
 

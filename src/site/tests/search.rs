@@ -2,8 +2,8 @@
 
 use std::sync::LazyLock;
 
-use netsplit_scenes::search::{Index, read};
-use netsplit_scenes::terms::called;
+use netsplit_content::search::{Index, read};
+use netsplit_content::terms::called;
 
 use super::{MANUAL, SITE, content};
 use crate::content::{Content, term_path};

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use netsplit_scenes::diagram::DiagramPlayer;
-use netsplit_scenes::player::bundle::COURSE;
-use netsplit_scenes::player::playthrough::Playthrough;
-use netsplit_scenes::scene::Stage;
-use netsplit_scenes::slider::SliderPlayer;
-use netsplit_scenes::{Performer, Player, Scene};
+use netsplit_content::diagram::DiagramPlayer;
+use netsplit_content::player::bundle::COURSE;
+use netsplit_content::player::playthrough::Playthrough;
+use netsplit_content::scene::Stage;
+use netsplit_content::slider::SliderPlayer;
+use netsplit_content::{Performer, Player, Scene};
 
 use super::{SITE, between, content};
 use crate::widgets::ids;

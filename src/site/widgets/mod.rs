@@ -3,10 +3,10 @@
 pub(crate) mod footer;
 pub(crate) mod practice_nav;
 
-pub(crate) use netsplit_scenes::catalogue::count;
-use netsplit_scenes::chapters::{Chapter, Placed};
-pub(crate) use netsplit_scenes::scene::display_name as capitalised;
-use netsplit_scenes::terms;
+pub(crate) use netsplit_content::catalogue::count;
+use netsplit_content::chapters::{Chapter, Placed};
+pub(crate) use netsplit_content::scene::display_name as capitalised;
+use netsplit_content::terms;
 use yew::prelude::*;
 
 use crate::content::Content;

@@ -12,7 +12,7 @@ PACKAGES := target/packages
 # The simulator as a bare module, for the test that WebAssembly and native code agree to the last bit, and for the benchmark.
 DEV_PROBE := target/netsplit-probe.wasm
 RELEASE_PROBE := target/netsplit-probe-release.wasm
-PAGES := -p netsplit-scenes-page -p netsplit-course-page -p netsplit-lab-page
+PAGES := -p netsplit-programs -p netsplit-lab-page
 MODULES := netsplit-front netsplit-course netsplit-search netsplit-lab-page
 # The results of the generator's slow steps: the packed glossary, its cache, and a stamp for the validated scenes. Both sites use them.
 PACKED := target/packs

@@ -1,4 +1,4 @@
-// The code editor of an exercise's page (src/learning/exercise-page/editor.rs). The build bundles it with CodeMirror into static/editor.js.
+// The code editor of an exercise's page (src/learning/workbench-page/editor.rs). The build bundles it with CodeMirror into static/editor.js.
 
 import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';

@@ -171,7 +171,7 @@ const progressCode = (() => {
   /** @type {(separator: string) => (item: unknown) => boolean} */
   const isWithout = (separator) => (item) => typeof item === 'string' && item !== '' && !item.includes(separator);
 
-  /** @param {string} key of the browser's storage (src/learning/exercise-page/assignment.rs) */
+  /** @param {string} key of the browser's storage (src/learning/workbench-page/assignment.rs) */
   const isSubmissionKey = (key) => /^netsplit\.(student(\.\d+)?$|explanation\.)/.test(key);
 
   return { toFragment, toFile, fromText, fromFile, isPrediction, isSubmissionKey };

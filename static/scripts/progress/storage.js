@@ -5,7 +5,7 @@ const progressStorage = (() => {
   'use strict';
 
   const { KEYS, local } = browserStorage;
-  /** The exercise's id follows it (src/learning/exercise-page/saving.rs). */
+  /** The exercise's id follows it (src/learning/workbench-page/saving.rs). */
   const DRAFT = 'netsplit.exercise.';
   /** The lab's lists (src/lab/teach/present/list.rs, src/lab/state/unfinished/list.rs). */
   const [SLIDES, UNFINISHED] = ['netsplit.present', 'netsplit.unfinished'];

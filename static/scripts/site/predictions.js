@@ -4,7 +4,7 @@
 
   const page = document.documentElement;
 
-  // `Dialogue::prediction` describes the attribute (src/learning/scenes/dialogue.rs).
+  // `Dialogue::prediction` describes the attribute (src/learning/content/dialogue.rs).
   new MutationObserver(() => {
     const id = document.querySelector('[data-this-card]:not(.deeper)')?.getAttribute('data-this-card').split('|')[0];
     const [result, latest, rightAnswer] = page.dataset.prediction.split('|');

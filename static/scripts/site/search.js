@@ -1,4 +1,4 @@
-// The search in the header. Its program (src/learning/scenes-page/search.rs) and its index load when the field first gets the focus.
+// The search in the header. Its program (src/learning/programs/search.rs) and its index load when the field first gets the focus.
 (() => {
   'use strict';
 

@@ -75,7 +75,7 @@ test('an old assignment link opens its assignment', async () => {
 test('every published name of a term still leads to it', async () => {
   const page = await openPage(site.browser, `${site.url}glossary/`);
   const pages = await page.locator('[data-names]').evaluateAll((links) => links.map(({ pathname, dataset }) => [pathname, dataset.names.split(' ')]));
-  const lines = readFileSync(new URL('../../../src/learning/scenes/terms/addresses.txt', import.meta.url), 'utf8').split('\n').filter((line) => /^\w/.test(line));
+  const lines = readFileSync(new URL('../../../src/learning/content/terms/addresses.txt', import.meta.url), 'utf8').split('\n').filter((line) => /^\w/.test(line));
   assert.ok(lines.length > 100);
   for (const names of lines.map((line) => line.split(/[:\s]+/).filter(Boolean))) {
     for (const name of names) {

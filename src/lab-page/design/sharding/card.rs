@@ -63,7 +63,7 @@ impl Card<'_> {
 
     fn merge(&self, name: &'static str, other: &LabelledShard<'_>, at: Key) -> Html {
         let onclick = self.handle.press(move |lab, side| {
-            lab.design.sharding.reshape(&mut lab.workspace, side, Reshape::Merge(at))
+            lab.design.sharding.reshape(&mut lab.workspace, side, Reshape::Merge(at));
         });
         single(name, texts::merge_with(&other.label), String::new(), false, onclick)
     }
@@ -82,7 +82,7 @@ impl Card<'_> {
             lab.design.sharding.assign_shard(&mut lab.workspace, side, key, None, to, true);
         };
         let remove = move |lab: &mut Lab, side, gone| {
-            lab.design.sharding.remove_replica(&mut lab.workspace, side, key, gone)
+            lab.design.sharding.remove_replica(&mut lab.workspace, side, key, gone);
         };
         html! {
             <>

@@ -128,7 +128,7 @@ fn Events(HandleProps { handle }: &HandleProps) -> Html {
         ("Enter", Some(id)) => act(move |lab, side| playback::go_to(&mut lab.workspace, side, id)),
         _ => steps(key, room).and_then(|by| {
             act(move |lab, side| {
-                lab.inspect.views[side].events.move_selection(&mut lab.workspace.runs[side], by)
+                lab.inspect.views[side].events.move_selection(&mut lab.workspace.runs[side], by);
             })
         }),
     });
@@ -172,7 +172,7 @@ fn filters(lab: &Lab, handle: &Handle) -> Html {
     let (filter, names) = (lab.shown_views().events.filter(), &lab.shown_run().names);
     let search = handle.enter(|lab, side, text| lab.inspect.views[side].events.search(text));
     let choose = handle.enter(|lab, side, name| {
-        lab.inspect.views[side].events.filter_by_endpoint(&lab.workspace.runs[side], &name)
+        lab.inspect.views[side].events.filter_by_endpoint(&lab.workspace.runs[side], &name);
     });
     let chosen = filter.endpoint.map_or(texts::ALL_ENDPOINTS, |endpoint| names.endpoint(endpoint));
     let endpoints = [texts::ALL_ENDPOINTS]

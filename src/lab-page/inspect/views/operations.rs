@@ -33,7 +33,7 @@ fn Operations(HandleProps { handle }: &HandleProps) -> Html {
     let (frame, ground) = (use_node_ref(), use_node_ref());
     let width = use_state_eq(|| 600.0);
     let look = handle.on(|lab, side, intent| {
-        lab.inspect.views[side].spacetime.change_window(&lab.workspace.runs[side], intent)
+        lab.inspect.views[side].spacetime.change_window(&lab.workspace.runs[side], intent);
     });
     let (moved, sized) = (look.clone(), width.setter());
     let gesture = move |gesture| match gesture {

@@ -1,12 +1,12 @@
 //! A client in a small picture: its face, its name, what its last requests returned, and its cache.
 
+use netsplit_content::faces::Mood;
 use netsplit_geometry::text_width;
 use netsplit_lab::map::health::Trouble;
 use netsplit_lab::map::picture::Portrait;
 use netsplit_lab::map::picture::still::StillClient;
 use netsplit_lab::state::geometry::{Point, Rect, Size};
 use netsplit_lab::state::run::values::{Look, ValueTile};
-use netsplit_scenes::faces::Mood;
 use netsplit_sim::history::Outcome;
 
 use crate::map::background::card;

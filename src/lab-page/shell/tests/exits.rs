@@ -33,7 +33,7 @@ fn with_viewpoint() -> Lab {
 
 fn with_slide_draft() -> Lab {
     after(page("#/open/lessons"), |lab| {
-        lab.teach.present.begin_draft(&mut lab.workspace, &mut lab.teach.guided, None)
+        lab.teach.present.begin_draft(&mut lab.workspace, &mut lab.teach.guided, None);
     })
 }
 

@@ -8,6 +8,8 @@ mod tabs;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
+use netsplit_content::Press;
+use netsplit_content::scene::{Stage, pack};
 use netsplit_lab::inspect::views::selected_write;
 use netsplit_lab::shell::To;
 use netsplit_lab::state::geometry::Size;
@@ -20,8 +22,6 @@ use netsplit_lab::state::workspace::locks::Lock;
 use netsplit_lab::{Effect, Lab, Preferences, Side, compare::side_by_side, state::examples, state::playback};
 use netsplit_scenario::format::text;
 use netsplit_scenario::link;
-use netsplit_scenes::Press;
-use netsplit_scenes::scene::{Stage, pack};
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::time::Time;
 use yew::LocalServerRenderer;

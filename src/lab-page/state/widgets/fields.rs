@@ -1,7 +1,7 @@
 //! Text fields that keep working while the page re-renders.
 
 use gloo::events::EventListener;
-use netsplit_scenes::catalogue::slide::WORDS;
+use netsplit_content::catalogue::slide::WORDS;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::virtual_dom::{VNode, VTag};
 

@@ -1,7 +1,7 @@
 //! Links from terms to their glossary entries.
 
+use netsplit_content::terms;
 use netsplit_lab::state::page::site_address;
-use netsplit_scenes::terms;
 
 use crate::state::widgets::prelude::*;
 

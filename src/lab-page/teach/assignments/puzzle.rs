@@ -2,10 +2,10 @@
 
 use std::cell::RefCell;
 
+use netsplit_content::diagram::DiagramPlayer;
+use netsplit_content::{Performer, Press};
 use netsplit_gradebook::assignment::puzzles;
 use netsplit_scenario::link::decode;
-use netsplit_scenes::diagram::DiagramPlayer;
-use netsplit_scenes::{Performer, Press};
 use netsplit_scenes_page::{Reaction, Staged};
 
 use super::{student, texts};

@@ -1,14 +1,14 @@
 //! The column beside a scene's map: a headline, one meter or the table of two designs, and the button that leads on.
 
+use netsplit_content::cluster::Guide;
+use netsplit_content::dialogue::Dialogue;
+use netsplit_content::scene::Cue;
+use netsplit_content::{Press, Scene};
 use netsplit_lab::compare::trade::table::Row;
 use netsplit_lab::state::geometry::{Point, Rect};
 use netsplit_lab::state::page::site_address;
 use netsplit_lab::state::run::values::Chair;
 use netsplit_lab::teach::guided::column::{Reading, reading};
-use netsplit_scenes::cluster::Guide;
-use netsplit_scenes::dialogue::Dialogue;
-use netsplit_scenes::scene::Cue;
-use netsplit_scenes::{Press, Scene};
 
 use super::{part, texts};
 use crate::compare::trade::{DESIGNS, row};

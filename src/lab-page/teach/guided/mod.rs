@@ -6,11 +6,11 @@ mod table;
 pub(crate) mod texts;
 
 use netsplit_chart_page::ChartView;
+use netsplit_content::Press;
+use netsplit_content::dialogue::{Button, Dialogue};
+use netsplit_content::scene::Cue;
 use netsplit_lab::state::page::site_address;
 use netsplit_lab::teach::guided::player::open_in_lab;
-use netsplit_scenes::Press;
-use netsplit_scenes::dialogue::{Button, Dialogue};
-use netsplit_scenes::scene::Cue;
 
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::terms::linked;

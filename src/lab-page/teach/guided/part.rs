@@ -4,11 +4,11 @@
 
 use gloo::events::EventListener;
 use gloo::utils::window;
+use netsplit_content::Press;
 use netsplit_lab::Route;
 use netsplit_lab::state::page::site_address;
 use netsplit_lab::teach::guided::column::lab_route;
 use netsplit_lab::teach::guided::steps::can_go_back;
-use netsplit_scenes::Press;
 use wasm_bindgen::JsCast;
 use web_sys::{MessageEvent, Window};
 

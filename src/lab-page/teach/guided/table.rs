@@ -1,10 +1,10 @@
 //! A guided scene's table. Its cells fill in as the beats are played.
 
+use netsplit_content::Scene;
+use netsplit_content::cluster::Guide;
+use netsplit_content::cluster::table::{Row, Table};
 use netsplit_scenario::claims::condition::Measure;
 use netsplit_scenario::claims::template::render;
-use netsplit_scenes::Scene;
-use netsplit_scenes::cluster::Guide;
-use netsplit_scenes::cluster::table::{Row, Table};
 
 use crate::state::widgets::prelude::*;
 

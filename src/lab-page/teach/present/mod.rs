@@ -53,13 +53,13 @@ pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<f
             "PageDown" if lab.teach.present.is_from_link() && lab.teach.present.draft().is_none() => {
                 Some(|lab, _| {
                     lab.with_slides(|lab| {
-                        lab.teach.present.resume_list(&mut lab.workspace, &mut lab.teach.guided)
+                        lab.teach.present.resume_list(&mut lab.workspace, &mut lab.teach.guided);
                     });
                 })
             }
             "F5" => Some(|lab, _| {
                 lab.with_slides(|lab| {
-                    lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided)
+                    lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided);
                 });
             }),
             // The menu closes first.

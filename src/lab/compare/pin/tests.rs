@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
+use netsplit_content::player::bundle::COURSE;
+use netsplit_content::scene::{Stage, pack};
+use netsplit_content::slider::SliderPlayer;
+use netsplit_content::{Performer, Press};
 use netsplit_experiments::replication_modes;
 use netsplit_experiments::sweep_parameter::set_value;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Lock;
-use netsplit_scenes::player::bundle::COURSE;
-use netsplit_scenes::scene::{Stage, pack};
-use netsplit_scenes::slider::SliderPlayer;
-use netsplit_scenes::{Performer, Press};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 use netsplit_sim::random::{Purpose, stream};

@@ -440,7 +440,7 @@ fn both_runs_stay_in_lockstep_under_any_actions() {
                 let (entry, done) = (Entry::Number(2.0 + draw(4) as f64), draw(2) == 0);
                 let to = if name == "seed" { To::Each } else { To::Chosen };
                 lab.dispatch(to, &|lab, side| {
-                    lab.design.setup.enter(&mut lab.workspace, side, name, &entry, done)
+                    lab.design.setup.enter(&mut lab.workspace, side, name, &entry, done);
                 })
             }
             _ => lab.dispatch(To::B, &|lab, side| {

@@ -51,7 +51,7 @@ pub fn controls(run: &Run, of: Settings) -> Vec<Control> {
                 controls::workload(client, &run.names.nodes, is_sharded, form);
             }));
             all.retain_mut(|control| keep_supported_levels(run, control));
-            let parameters = run.session.about().parameters;
+            let parameters = &run.session.about().parameters;
             for Control { name, .. } in &mut all {
                 if parameters.iter().any(|parameter| parameter.id == name.trim_end_matches("_ms")) {
                     name.insert_str(0, OF_CLIENT);

@@ -1,7 +1,7 @@
 //! The current step's picture on the map: the numbers of the steps so far, and either the votes of an election or the values
 //! of a key.
 
-use netsplit_scenes::faces::Mood;
+use netsplit_content::faces::Mood;
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::Endpoint;
 

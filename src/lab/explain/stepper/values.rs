@@ -4,7 +4,7 @@
 
 use std::cell::RefCell;
 
-use netsplit_scenes::faces::Mood;
+use netsplit_content::faces::Mood;
 use netsplit_sim::frame::Status;
 use netsplit_sim::history::{CallKind, Operation};
 use netsplit_sim::ids::{ClientId, OpId};

@@ -8,9 +8,9 @@
 use std::rc::Rc;
 
 use netsplit_chart::{Axis, Cell, Chart, Form, Place, Row, Series, Table};
+use netsplit_content::cluster::curves::{self, Curves};
 use netsplit_experiments::sweep::{Results, Sweep};
 use netsplit_scenario::claims::condition::Expression;
-use netsplit_scenes::cluster::curves::{self, Curves};
 use netsplit_sim::collections::sorting::InOrder;
 
 use super::texts;
@@ -233,8 +233,8 @@ fn lay_out(
 
 #[cfg(test)]
 mod tests {
+    use netsplit_content::cluster::curves::{Point, Series};
     use netsplit_scenario::claims::condition::Formula;
-    use netsplit_scenes::cluster::curves::{Point, Series};
 
     use super::*;
 

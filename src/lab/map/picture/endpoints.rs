@@ -1,7 +1,7 @@
 //! The marks of nodes and clients on the map.
 
+use netsplit_content::faces::{self, Mood};
 use netsplit_experiments::replication_modes;
-use netsplit_scenes::faces::{self, Mood};
 use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId};

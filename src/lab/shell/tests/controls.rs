@@ -41,7 +41,7 @@ fn the_timeout_of_the_clients_is_not_that_of_the_protocol() {
     for chosen in [None, Some(ClientId(0))] {
         let mut lab = lab();
         lab.apply(|lab| {
-            lab.choose_entry(Side::A, crate::design::setup::headline::Phrase::Replication, "raft")
+            lab.choose_entry(Side::A, crate::design::setup::headline::Phrase::Replication, "raft");
         });
         lab.design.setup.choose_client(Side::A, chosen);
         let protocol = lab.run(Side::A).session.scenario().protocol.clone();

@@ -2,8 +2,8 @@
 
 use std::sync::OnceLock;
 
+use netsplit_content::scene::{Stage, pack};
 use netsplit_scenario::model::StepAction;
-use netsplit_scenes::scene::{Stage, pack};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::time::Time;

@@ -235,8 +235,8 @@ fn a_locked_split_is_refused_whatever_is_tried() {
         },
         |lab| {
             lab.apply(|lab| {
-                lab.design.sharding.remove_replica(&mut lab.workspace, Side::A, Key(8), NodeId(1))
-            })
+                lab.design.sharding.remove_replica(&mut lab.workspace, Side::A, Key(8), NodeId(1));
+            });
         },
         |lab| lab.set_membership(NodeId(1), false),
         |lab| lab.apply(|lab| lab.design.sharding.nudge_split_point(&mut lab.workspace, Side::A, Key(4), 1)),
@@ -246,7 +246,7 @@ fn a_locked_split_is_refused_whatever_is_tried() {
             });
         },
         |lab| {
-            lab.apply(|lab| lab.design.sharding.reshape(&mut lab.workspace, Side::A, Reshape::Merge(Key(4))))
+            lab.apply(|lab| lab.design.sharding.reshape(&mut lab.workspace, Side::A, Reshape::Merge(Key(4))));
         },
     ];
     for (number, tries) in tries.iter().enumerate() {

@@ -254,7 +254,7 @@ fn an_open_card_follows_the_run_and_keeps_its_locks() {
     lab.act_by_menu(Action::Crash(NodeId(2)));
     lab.apply(|lab| lab.teach.share.open(&mut lab.workspace));
     lab.apply(|lab| {
-        lab.teach.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Faults)
+        lab.teach.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Faults);
     });
     let changes: [fn(&mut Lab); 2] =
         [|lab| crate::results::reset::reset(&mut lab.workspace), |lab| _ = lab.act(Action::Crash(NodeId(1)))];

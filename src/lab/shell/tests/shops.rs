@@ -3,11 +3,11 @@
 use crate::map::layout::detail::CLIENT_LINES;
 use std::rc::Rc;
 
+use netsplit_content::player::bundle;
+use netsplit_content::scene::{Stage, display_name, pack};
+use netsplit_content::theatre::recording::Reply;
+use netsplit_content::{Player, Press, Scene};
 use netsplit_scenario::format::tree;
-use netsplit_scenes::player::bundle;
-use netsplit_scenes::scene::{Stage, display_name, pack};
-use netsplit_scenes::theatre::recording::Reply;
-use netsplit_scenes::{Player, Press, Scene};
 use netsplit_sim::ids::Key;
 
 use crate::shell::tests::driver::Driver;

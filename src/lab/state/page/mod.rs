@@ -21,7 +21,7 @@ use netsplit_scenario::Scenario;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, NodeId, SiteId};
 
-use netsplit_scenes::catalogue::embed::EMBED_QUERY;
+use netsplit_content::catalogue::embed::EMBED_QUERY;
 
 use crate::state::run::selection::Target;
 use effect::{Effect, Theme};

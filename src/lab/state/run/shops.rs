@@ -1,6 +1,6 @@
 //! Runs that come from a scene about ticket shops. Nodes are shops, clients are the scene's characters, and a key is a seat.
 
-use netsplit_scenes::theatre::recorder::OTHERS;
+use netsplit_content::theatre::recorder::OTHERS;
 use netsplit_sim::ids::{ClientId, Key, OpId, Value};
 
 use super::values::Chair;

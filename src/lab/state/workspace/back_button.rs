@@ -1,9 +1,9 @@
 //! Supports the browser's Back button and reloads. A run that is replaced is saved whole, and is restored with its address.
 //! The link alone would bring it back without its undo steps and branches.
 
+use netsplit_content::cluster::Guide;
 use netsplit_scenario::session::SavedSession;
 use netsplit_scenario::{Session, link};
-use netsplit_scenes::cluster::Guide;
 use netsplit_sim::time::Time;
 
 use super::Workspace;

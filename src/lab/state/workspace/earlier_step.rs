@@ -1,8 +1,8 @@
 //! A step of a guided scene that the user can go back to.
 
+use netsplit_content::cluster::Guide;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::link::{self, SharedRun};
-use netsplit_scenes::cluster::Guide;
 use netsplit_sim::time::Time;
 
 use super::Workspace;

@@ -4,10 +4,10 @@
 //! For a reload, the browser stores the latest runs as text. That text may come from another version, or be truncated or
 //! forged, so a run in it is either read completely or ignored.
 
+use netsplit_content::cluster::Guide;
 use netsplit_experiments::replication_modes::MODES;
 use netsplit_scenario::model::limits;
 use netsplit_scenario::session::SavedSession;
-use netsplit_scenes::cluster::Guide;
 
 use crate::state::on_demand::has_scripting;
 use crate::state::run::Run;

@@ -1,11 +1,11 @@
 //! The column beside a scene's map, which shows one result at a time. Its meters are rows of the lab's table of two designs.
 
+use netsplit_content::Scene;
+use netsplit_content::cluster::Guide;
+use netsplit_content::cluster::column::Meter;
 use netsplit_experiments::replication_modes;
 use netsplit_experiments::trial::{Totals, totals_so_far};
 use netsplit_scenario::link::{self, SharedRun, packing};
-use netsplit_scenes::Scene;
-use netsplit_scenes::cluster::Guide;
-use netsplit_scenes::cluster::column::Meter;
 use netsplit_sim::ids::SiteId;
 
 use super::texts;

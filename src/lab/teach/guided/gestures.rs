@@ -1,8 +1,8 @@
 //! The user's gestures in a guided scene. Only those that a beat is waiting for have an effect, unless the scene has set a task.
 
+use netsplit_content::Press;
+use netsplit_content::cluster::column::Meter;
 use netsplit_scenario::model::StepAction;
-use netsplit_scenes::Press;
-use netsplit_scenes::cluster::column::Meter;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId, SiteId};
 use netsplit_sim::sites::SiteAction;

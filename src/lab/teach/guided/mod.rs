@@ -8,8 +8,8 @@ pub(crate) mod texts;
 
 use std::rc::Rc;
 
-use netsplit_scenes::Scene;
-use netsplit_scenes::cluster::Guide;
+use netsplit_content::Scene;
+use netsplit_content::cluster::Guide;
 use netsplit_sim::action::Action;
 
 use crate::inspect::charts::formula_plot::{Plot, curves};

@@ -1,13 +1,13 @@
-//! Plays a guided scene. [`netsplit_scenes`] decides the captions and the buttons. Here a button starts runs, adds steps to their
+//! Plays a guided scene. [`netsplit_content`] decides the captions and the buttons. Here a button starts runs, adds steps to their
 //! scripts and lets time pass.
 
 use std::rc::Rc;
 
+use netsplit_content::cluster::{Guide, RunSetup, RunUpdate};
+use netsplit_content::scene::pack;
+use netsplit_content::{Press, Scene};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::StepAction;
-use netsplit_scenes::cluster::{Guide, RunSetup, RunUpdate};
-use netsplit_scenes::scene::pack;
-use netsplit_scenes::{Press, Scene};
 use netsplit_sim::ids::Key;
 use netsplit_sim::time::Time;
 
@@ -285,10 +285,10 @@ pub(super) fn play(workspace: &mut Workspace, speed: f64) {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_content::scene::{BET, Cue, Stage, read};
     use netsplit_experiments::replication_modes;
     use netsplit_scenario::format::toml_tree;
     use netsplit_scenario::model::Coordinates;
-    use netsplit_scenes::scene::{BET, Cue, Stage, read};
     use netsplit_sim::action::Action;
     use netsplit_sim::ids::{ClientId, NodeId, OpId, SiteId};
     use netsplit_sim::sites::SiteAction;

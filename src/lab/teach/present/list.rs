@@ -1,4 +1,4 @@
-//! Reads a prepared list, in the forms that [`netsplit_scenes::catalogue::slide`] describes.
+//! Reads a prepared list, in the forms that [`netsplit_content::catalogue::slide`] describes.
 
 use netsplit_scenario::link::{self, percent_decoded};
 use netsplit_sim::time::Span;
@@ -11,7 +11,7 @@ use crate::state::page::site_address;
 use crate::state::page::suffix::Suffix;
 use crate::units::SPEEDS;
 
-pub use netsplit_scenes::catalogue::slide::{ANSWERS, Hidden, Kind, Slide, View, WORDS, write};
+pub use netsplit_content::catalogue::slide::{ANSWERS, Hidden, Kind, Slide, View, WORDS, write};
 
 /// The maximum length of a list: more runs than a class has time for.
 pub const RUNS: usize = 50;

@@ -1,8 +1,8 @@
 //! The built-in content that can be added to a presentation: scenes, guided scenes and glossary terms.
 
-use netsplit_scenes::scene::Stage;
-use netsplit_scenes::scene::pack;
-use netsplit_scenes::terms::{self, See};
+use netsplit_content::scene::Stage;
+use netsplit_content::scene::pack;
+use netsplit_content::terms::{self, See};
 use netsplit_sim::collections::sorting::InOrder;
 
 use super::list::{Slide, shortened};

@@ -1,7 +1,7 @@
 //! Embeds a run or a guided scene in another site's page: the HTML snippet, and the link back to Netsplit.
 
-use netsplit_scenes::Scene;
-use netsplit_scenes::catalogue::embed::EMBED_QUERY;
+use netsplit_content::Scene;
+use netsplit_content::catalogue::embed::EMBED_QUERY;
 
 use super::{Share, texts};
 use crate::design::setup::headline::note;
@@ -13,7 +13,7 @@ use crate::state::page::suffix::{BEFORE, FULL, PERIOD, PIN, REQUEST, STEP};
 use crate::state::run::Run;
 use crate::state::workspace::Workspace;
 
-pub use netsplit_scenes::catalogue::embed::Host;
+pub use netsplit_content::catalogue::embed::Host;
 
 /// The embedding options that the user has chosen on the card.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -2,12 +2,12 @@
 
 use std::cmp::Reverse;
 
+use netsplit_content::diagram::puzzle::Puzzle;
 use netsplit_files::csv::quoted;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::parts::settled;
 use netsplit_scenario::link::decode_variant;
 use netsplit_scenario::model::ParameterValue;
-use netsplit_scenes::diagram::puzzle::Puzzle;
 use netsplit_sim::collections::sorting::InOrder;
 use serde::{Deserialize, Serialize};
 

@@ -2,13 +2,13 @@
 //!
 //! Their scene files are compiled in, so that the command line can grade them without the site.
 
+use netsplit_content::diagram::puzzle::Puzzle;
+use netsplit_content::scene::read;
+use netsplit_content::{Performer, Scene};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::claims::condition::Measure;
 use netsplit_scenario::describe::units;
 use netsplit_scenario::format::toml_tree;
-use netsplit_scenes::diagram::puzzle::Puzzle;
-use netsplit_scenes::scene::read;
-use netsplit_scenes::{Performer, Scene};
 
 use super::judge::{Reached, parse};
 use super::texts;

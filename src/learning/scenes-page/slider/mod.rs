@@ -6,8 +6,8 @@ mod shards;
 mod texts;
 mod track;
 
-use netsplit_scenes::slider::SliderPlayer;
-use netsplit_scenes::{Performer, Press};
+use netsplit_content::slider::SliderPlayer;
+use netsplit_content::{Performer, Press};
 use yew::prelude::*;
 
 use crate::app::{Props, Reaction, Staged};

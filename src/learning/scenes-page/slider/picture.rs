@@ -1,10 +1,10 @@
 //! The picture of the current stop: its one or two runs, the bar, and the legend.
 
+use netsplit_content::Performer;
+use netsplit_content::slider::SliderPlayer;
+use netsplit_content::slider::pane::Pane;
+use netsplit_content::slider::setup::Side;
 use netsplit_diagram_page::watch_size;
-use netsplit_scenes::Performer;
-use netsplit_scenes::slider::SliderPlayer;
-use netsplit_scenes::slider::pane::Pane;
-use netsplit_scenes::slider::setup::Side;
 use yew::prelude::*;
 
 use super::{Input, percent, shards, texts};

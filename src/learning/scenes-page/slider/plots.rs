@@ -2,8 +2,8 @@
 
 use netsplit_chart::trend::ink;
 use netsplit_chart_page::PlotView;
-use netsplit_scenes::slider::SliderPlayer;
-use netsplit_scenes::slider::plot::{Plot, Series};
+use netsplit_content::slider::SliderPlayer;
+use netsplit_content::slider::plot::{Plot, Series};
 use yew::prelude::*;
 
 use super::track::{self, drag_area};

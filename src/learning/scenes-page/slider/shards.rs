@@ -1,6 +1,6 @@
 //! Draws the slider stage's picture of a sharded cluster.
 
-use netsplit_scenes::slider::shards::{KeyBox, KeyCell, PlacedTile, ShardsPicture};
+use netsplit_content::slider::shards::{KeyBox, KeyCell, PlacedTile, ShardsPicture};
 use netsplit_shards_page::{bar, ring, tile};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The slider, and the pointer's gestures on it and on the plots.
 
-use netsplit_scenes::slider::SliderPlayer;
+use netsplit_content::slider::SliderPlayer;
 use web_sys::Element;
 use yew::prelude::*;
 

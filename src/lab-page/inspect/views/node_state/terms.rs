@@ -19,7 +19,7 @@ pub(super) fn list(lab: &Lab) -> Html {
 mod tests {
     use std::path::Path;
 
-    use netsplit_scenes::terms;
+    use netsplit_content::terms;
 
     use super::*;
 

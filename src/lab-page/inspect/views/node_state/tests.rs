@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
+use netsplit_content::terms;
 use netsplit_lab::design::setup;
-use netsplit_scenes::terms;
 
 use super::*;
 use crate::shell::tests::driver::Driver;

@@ -28,7 +28,7 @@ pub(crate) fn Diagram(HandleProps { handle }: &HandleProps) -> Html {
     let gesture = handle.listen(move |handle, gesture| match gesture {
         Gesture::Window(intent) => {
             handle.act(move |lab, side| {
-                lab.inspect.views[side].spacetime.move_axis(&lab.workspace.runs[side], intent)
+                lab.inspect.views[side].spacetime.move_axis(&lab.workspace.runs[side], intent);
             });
         }
         // A view that is off screen has no size.
@@ -179,7 +179,7 @@ fn key_action(
     };
     if let Some(intent) = window_key(sign, shift) {
         return act(move |lab, side| {
-            lab.inspect.views[side].spacetime.move_axis(&lab.workspace.runs[side], intent)
+            lab.inspect.views[side].spacetime.move_axis(&lab.workspace.runs[side], intent);
         });
     }
     let step = match sign {
@@ -193,7 +193,7 @@ fn key_action(
         "h" => return act(|lab, side| lab.inspect.views[side].spacetime.filter.shows_heartbeats ^= true),
         "Enter" if has_place => {
             return act(|lab, side| {
-                lab.inspect.views[side].spacetime.go_to_selected(&mut lab.workspace, side)
+                lab.inspect.views[side].spacetime.go_to_selected(&mut lab.workspace, side);
             });
         }
         _ => return None,

@@ -34,7 +34,7 @@ fn reloaded(lab: &Lab, stored: Option<String>) -> Lab {
     lab.apply(|lab| {
         lab.teach.load_storage(&mut lab.workspace, |key| {
             STORED.with_borrow(Clone::clone).filter(|_| key == ANSWERS)
-        })
+        });
     });
     lab.apply(|lab| lab.teach.assignments.recall_submissions(&mut lab.workspace));
     lab

@@ -40,7 +40,7 @@ pub(super) fn Adding(HandleProps { handle }: &HandleProps) -> Html {
             match offered.iter().find(|offer| offer.is_at(&address)).and_then(Offer::slide) {
                 Some(slide) => {
                     handle.act(move |lab, _| {
-                        lab.teach.present.add_slide(&mut lab.workspace.out, Ok(slide.clone()))
+                        lab.teach.present.add_slide(&mut lab.workspace.out, Ok(slide.clone()));
                     });
                 }
                 None if address.is_empty() => {}

@@ -53,7 +53,7 @@ pub(super) fn TimingEditor(Props { handle, index }: &Props) -> Html {
 fn retime(lab: &mut Lab, index: usize, change: &Change) {
     let change = change.clone();
     lab.with_slide(index, move |lab| {
-        lab.teach.present.retime(&mut lab.workspace, &mut lab.teach.guided, index, &change)
+        lab.teach.present.retime(&mut lab.workspace, &mut lab.teach.guided, index, &change);
     });
 }
 

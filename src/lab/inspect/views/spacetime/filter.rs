@@ -1,10 +1,10 @@
 //! The user's choice of lanes, kinds of messages and timestamps.
 
+use netsplit_content::diagram::lab_link::Style;
 use netsplit_diagram::record::State;
 use netsplit_diagram::timestamps::Timestamps;
 use netsplit_diagram::view::{Bands, Follow, Routine};
 use netsplit_diagram::{Recording, View};
-use netsplit_scenes::diagram::lab_link::Style;
 use netsplit_sim::ids::Endpoint;
 use netsplit_sim::time::Time;
 

@@ -1,6 +1,6 @@
 //! The diagram's window and filter in a link.
 
-use netsplit_scenes::diagram::lab_link::Settings;
+use netsplit_content::diagram::lab_link::Settings;
 use netsplit_sim::trace::{REQUEST, RESPONSE};
 
 use super::SpaceTime;

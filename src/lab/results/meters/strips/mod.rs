@@ -146,7 +146,7 @@ fn groups(scenario: &Scenario) -> Vec<Group> {
     let mut groups: Vec<Group> = if scenario.clients.len() <= CLIENT_ROWS || occupied.count() < 2 {
         // This client only sells seats before the run begins.
         let shown = clients().filter(|(_, client)| {
-            scenario.seat.is_none() || client.name != netsplit_scenes::theatre::recorder::OTHERS
+            scenario.seat.is_none() || client.name != netsplit_content::theatre::recorder::OTHERS
         });
         shown.map(|(id, client)| named(&client.name, vec![id])).collect()
     } else {

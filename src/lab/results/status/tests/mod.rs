@@ -190,7 +190,7 @@ fn every_example_has_a_sentence_and_an_explanation_under_faults() {
             assert!(!status.text.is_empty());
             if let Some(subject) = status.why {
                 lab.apply(|lab| {
-                    lab.explain.stepper.open_at(&mut lab.workspace, Side::A, Some(subject), Start::Here)
+                    lab.explain.stepper.open_at(&mut lab.workspace, Side::A, Some(subject), Start::Here);
                 });
                 let why = explanation(&mut lab).unwrap_or_else(|| panic!("example {number}: {status:?}"));
                 assert!(!why.terms.contains("bug"), "example {number}: {why:?}");

@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
+use netsplit_content::diagram::DiagramPlayer;
+use netsplit_content::player::bundle::COURSE;
+use netsplit_content::player::playthrough::Playthrough;
+use netsplit_content::scene::{Stage, pack};
+use netsplit_content::{Performer, Scene};
 use netsplit_diagram::edit::{Grip, Handle, Place};
 use netsplit_diagram::timestamps::Timestamps;
 use netsplit_diagram::{Canvas, Overlay, View, draw};
-use netsplit_scenes::diagram::DiagramPlayer;
-use netsplit_scenes::player::bundle::COURSE;
-use netsplit_scenes::player::playthrough::Playthrough;
-use netsplit_scenes::scene::{Stage, pack};
-use netsplit_scenes::{Performer, Scene};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
 

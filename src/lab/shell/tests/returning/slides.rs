@@ -158,7 +158,7 @@ fn a_run_on_no_list_keeps_its_request_after_a_reload_and_for_students() {
     });
     let mut reloaded = open(&lab.page().route.print());
     does(&mut reloaded, |lab| {
-        lab.teach.present.resume_after_reload(&mut lab.workspace, stored.expect("stored"))
+        lab.teach.present.resume_after_reload(&mut lab.workspace, stored.expect("stored"));
     });
     lab.teach.present.share_current(&mut lab.workspace);
     let mut student = open(&lab.teach.present.shared().expect("a link").address[BASE.len()..]);

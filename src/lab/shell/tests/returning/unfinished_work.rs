@@ -190,7 +190,7 @@ fn a_puzzle_is_offered_again_and_starting_over_keeps_it() {
     runs.crash(0);
     let edited = runs.link();
     let report = |tab: &mut Tab, run: &str| {
-        tab.does(|lab| lab.teach.assignments.set_puzzle_run(&mut lab.workspace, run))
+        tab.does(|lab| lab.teach.assignments.set_puzzle_run(&mut lab.workspace, run));
     };
 
     let mut first = Tab::open(&link);

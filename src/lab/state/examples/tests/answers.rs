@@ -4,13 +4,13 @@
 use std::fs;
 use std::path::Path;
 
+use netsplit_content::runs::{Runs, Variant};
+use netsplit_content::scene::read::items;
 use netsplit_scenario::Session;
 use netsplit_scenario::claims::measure::Window;
 use netsplit_scenario::format::fields::{Fields, Reader};
 use netsplit_scenario::format::toml_tree;
 use netsplit_scenario::link::{self, SharedRun};
-use netsplit_scenes::runs::{Runs, Variant};
-use netsplit_scenes::scene::read::items;
 use netsplit_sim::time::Time;
 
 use crate::Lab;

@@ -1,7 +1,7 @@
 //! Drives a scene or a guided scene with the remote control, by pressing its buttons until it has finished.
 
-use netsplit_scenes::Press;
-use netsplit_scenes::catalogue::slide::SCENE;
+use netsplit_content::Press;
+use netsplit_content::catalogue::slide::SCENE;
 
 use super::BOUNCE_MS;
 use crate::state::run::side::Side;

@@ -1,7 +1,7 @@
 //! A presentation without a browser.
 
+use netsplit_content::scene::Stage;
 use netsplit_scenario::{Scenario, Session};
-use netsplit_scenes::scene::Stage;
 use netsplit_sim::collections::sorting::InOrder;
 
 use super::*;
@@ -50,12 +50,12 @@ fn seen(lab: &Lab) -> (Option<usize>, Step) {
 fn the_remote_goes_through_every_step_and_the_same_way_back() {
     let mut lab = prepared();
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided));
     });
     let mut forward = vec![seen(&lab)];
     for _ in 0..6 {
         say(&mut lab, |lab| {
-            lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+            lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided));
         });
         forward.push(seen(&lab));
     }
@@ -66,13 +66,13 @@ fn the_remote_goes_through_every_step_and_the_same_way_back() {
     assert_eq!(lab.run(Side::A).session.scenario().seed, 12);
     for expected in all.iter().rev().skip(1) {
         say(&mut lab, |lab| {
-            lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided))
+            lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided));
         });
         assert_eq!(seen(&lab), *expected);
     }
     assert_eq!(lab.run(Side::A).session.scenario().seed, 11);
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided));
     });
     assert_eq!(seen(&lab).0, Some(0));
 }
@@ -81,7 +81,7 @@ fn the_remote_goes_through_every_step_and_the_same_way_back() {
 fn another_tab_updates_the_list_unless_it_came_from_a_link() {
     let mut lab = prepared();
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided));
     });
     let list = &lab.teach.present.list;
     let longer = [&list[1..], &list[..1], &list[1..]].concat();
@@ -106,18 +106,18 @@ fn a_listed_comparison_stays_a_comparison_and_plays_when_revealed() {
     say(&mut lab, |lab| lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided));
     assert!(matches!(list::route(&lab.teach.present.list[2]), Route::Compare(..)));
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided));
     });
     assert!(!lab.is_comparing(), "the first run of the list is alone");
     for _ in 0..5 {
         say(&mut lab, |lab| {
-            lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+            lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided));
         });
     }
     assert_eq!((seen(&lab), lab.is_comparing()), ((Some(2), Step::Hidden), true));
     assert!(!lab.workspace.clock.playing);
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided));
     });
     assert_eq!((seen(&lab).1, lab.workspace.clock.playing), (Step::Revealed, true));
 }
@@ -130,11 +130,11 @@ fn unblanking_takes_no_step_and_leaving_shows_the_outcome() {
     say(&mut lab, |lab| lab.teach.present.set_question(&mut lab.workspace.out, None, "And now?"));
     say(&mut lab, |lab| lab.teach.present.toggle_black(&mut lab.workspace));
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided));
     });
     assert_eq!(seen(&lab), (None, Step::Hidden));
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided));
     });
     assert_eq!(seen(&lab), (None, Step::Asked));
     let effects = say(&mut lab, |lab| lab.apply(|lab| lab.teach.present.stop_presenting(&mut lab.workspace)));
@@ -312,22 +312,22 @@ fn a_run_has_its_own_speed_and_hides_what_was_chosen() {
         (slide.hidden, slide.question) = (Hidden::Nothing, "Look".to_owned());
     });
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided));
     });
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided));
     });
     assert!(lab.teach.present.hides_run() && !lab.teach.present.shows_outcome());
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided));
     });
     assert_eq!((lab.teach.present.hides_run(), lab.workspace.clock.speed), (false, 3));
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided));
     });
     assert_eq!((seen(&lab), lab.teach.present.shows_outcome()), ((Some(1), Step::Asked), true));
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided));
     });
     assert_eq!(seen(&lab), (Some(0), Step::Revealed));
 }
@@ -336,7 +336,7 @@ fn a_run_has_its_own_speed_and_hides_what_was_chosen() {
 fn shelves() -> (String, Vec<Offer>) {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static");
     let scenes = packed_scenes(Stage::Cluster);
-    let terms = netsplit_scenes::terms::pack(&folder.join("terms")).expect("they are right");
+    let terms = netsplit_content::terms::pack(&folder.join("terms")).expect("they are right");
     let offers = offers(&scenes, &terms);
     (scenes, offers)
 }
@@ -354,10 +354,10 @@ fn the_remote_steps_through_scenes_and_terms_to_the_next_entry() {
     let mut wanted: Vec<&Offer> = offers.iter().filter(is_wanted).collect();
     wanted.put_in_order_by_key(|offer| offer.shelf as usize);
     wanted.iter().for_each(|offer| {
-        lab.teach.present.add_slide(&mut lab.workspace.out, Ok(offer.slide().expect("whole")))
+        lab.teach.present.add_slide(&mut lab.workspace.out, Ok(offer.slide().expect("whole")));
     });
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided));
     });
     let mut passed = Vec::new();
     while !(lab.teach.present.is_decided(&lab.workspace, &lab.teach.guided)
@@ -365,7 +365,7 @@ fn the_remote_steps_through_scenes_and_terms_to_the_next_entry() {
     {
         assert!(passed.len() < 2_000, "stuck in {:?}", lab.teach.present.entry());
         say(&mut lab, |lab| {
-            lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+            lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided));
         });
         if lab.teach.present.showing.scene_keys.len() == 3 {
             lab.teach.present.set_scene_finished(true);
@@ -386,20 +386,20 @@ fn the_remote_steps_through_scenes_and_terms_to_the_next_entry() {
     lab.apply(|lab| lab.teach.present.show_entry(&mut lab.workspace, &mut lab.teach.guided, 1, Step::Hidden));
     let begun = lab.workspace.scene.clone();
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.advance(&mut lab.workspace, &mut lab.teach.guided));
     });
     assert_ne!(lab.workspace.scene, begun);
     let mut reloaded =
         page(&Route::Present(list::write(&lab.teach.present.list), 1, Audience::Class).print());
     reloaded.apply(|reloaded| reloaded.teach.guided.receive_scenes(&mut reloaded.workspace, Some(&scenes)));
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided));
     });
     for lab in [&lab, &reloaded] {
         assert_eq!((seen(lab), &lab.workspace.scene), ((Some(1), Step::Hidden), &begun));
     }
     say(&mut lab, |lab| {
-        lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided))
+        lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided));
     });
     assert!(matches!(lab.teach.present.kind(), Kind::Scene(_)) && lab.workspace.page.route.is_lab());
     lab.apply(|lab| lab.teach.present.on_scene_loaded(&mut lab.workspace, &mut lab.teach.guided));
@@ -409,8 +409,8 @@ fn the_remote_steps_through_scenes_and_terms_to_the_next_entry() {
 #[test]
 fn a_scene_that_has_left_the_lab_opens_on_its_page() {
     let book =
-        netsplit_scenes::chapters::Book::read(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static").as_ref());
-    let scenes = netsplit_scenes::scene::pack::for_lab(&book.expect("the book"));
+        netsplit_content::chapters::Book::read(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static").as_ref());
+    let scenes = netsplit_content::scene::pack::for_lab(&book.expect("the book"));
     // Returns whether the browser is told to leave the lab.
     let load = |lab: &mut Lab| {
         lab.teach.guided.receive_scenes(&mut lab.workspace, Some(&scenes));
@@ -505,7 +505,7 @@ fn a_shared_slide_opens_at_its_question_with_the_results_hidden() {
 fn a_run_that_is_changed_in_the_lab_keeps_its_slide() {
     let mut lab = prepared();
     say(&mut lab, |lab| {
-        lab.teach.present.retime(&mut lab.workspace, &mut lab.teach.guided, 0, &Change::AddStop)
+        lab.teach.present.retime(&mut lab.workspace, &mut lab.teach.guided, 0, &Change::AddStop);
     });
     let before = lab.teach.present.list[0].clone();
     let timing = |slide: &Slide| Timing::of(&slide.code).expect("a run");
@@ -533,7 +533,7 @@ fn a_node_starts_an_election_when_its_displayed_timer_expires() {
     lab.apply(|lab| lab.teach.present.start(&mut lab.workspace));
     let at = lab.teach.present.list.iter().position(|slide| slide.view == View::Votes).expect("there");
     lab.apply(|lab| {
-        lab.teach.present.show_entry(&mut lab.workspace, &mut lab.teach.guided, at, Step::Hidden)
+        lab.teach.present.show_entry(&mut lab.workspace, &mut lab.teach.guided, at, Step::Hidden);
     });
     let timers = elections(lab.run(Side::A)).rows.into_iter().enumerate();
     let (left, first) =

@@ -2,8 +2,8 @@
 
 use std::sync::LazyLock;
 
+use netsplit_content::course::{self, Lesson, Question};
 use netsplit_diagram::{Canvas, Overlay, draw};
-use netsplit_scenes::course::{self, Lesson, Question};
 use netsplit_sim::ids::NodeId;
 
 use super::diagram::SlideDiagram;

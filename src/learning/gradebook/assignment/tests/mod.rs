@@ -338,7 +338,7 @@ fn a_client_with_failover_retries_at_another_site_if_its_own_has_no_other_node()
 #[test]
 #[ignore = "slow"]
 fn every_puzzle_can_be_assigned_and_only_its_own_solution_counts() {
-    use netsplit_scenes::{Performer, Press};
+    use netsplit_content::{Performer, Press};
 
     let chapters = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../static/chapters");
     let folders = std::fs::read_dir(chapters).expect("the chapters").flatten();

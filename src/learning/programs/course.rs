@@ -3,11 +3,11 @@
 
 fn main() {
     if web_sys::window().is_none() {
-        return netsplit_exercise_page::serve();
+        return netsplit_workbench_page::serve();
     }
     netsplit_protocols::on_demand::provide_all();
     // Each of these starts only if the page has its root element.
     netsplit_scenes_page::start_any();
     netsplit_practice_page::start();
-    netsplit_exercise_page::start();
+    netsplit_workbench_page::start();
 }

@@ -1,6 +1,6 @@
 //! The search in the site's header. `static/scripts/site/search.js` loads it when the field gets the focus.
 
-use netsplit_scenes::search::{self, Hit, Index};
+use netsplit_content::search::{self, Hit, Index};
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
