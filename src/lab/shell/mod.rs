@@ -46,8 +46,8 @@ use crate::state::page::route::Route;
 use crate::state::page::suffix::Suffix;
 use crate::state::page::{Page, Restrictions};
 use crate::state::run::side::Side;
-use crate::state::worker::trials::Trials;
 use crate::state::workspace::saved_runs::StoredRuns;
+use crate::state::workspace::trials::Trials;
 use crate::state::workspace::{Event, Workspace};
 use crate::teach::Teach;
 

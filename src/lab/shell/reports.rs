@@ -7,7 +7,7 @@ use crate::state::page::effect::Effect;
 use crate::state::page::job_queue::JobQueue;
 use crate::state::page::outbox::Tone;
 use crate::state::run::side::Side;
-use crate::state::worker::trials::Requester;
+use crate::state::worker::tried::Requester;
 use crate::state::worker::{Report, Task};
 use crate::state::workspace::Workspace;
 use crate::teach::share::files;

@@ -16,9 +16,9 @@ use crate::design::setup::protocol::switch_mode;
 use crate::state::page::effect::Effect;
 use crate::state::page::saved_picture::file_name;
 use crate::state::run::side::Side;
-use crate::state::worker::trials::{Requester, WORKERS_FOR_A_TABLE, link_of};
-use crate::state::worker::tried::Job;
+use crate::state::worker::tried::{Job, Requester};
 use crate::state::workspace::Workspace;
+use crate::state::workspace::trials::{WORKERS_FOR_A_TABLE, link_of};
 
 /// Encoding all links at once would stall the map.
 const LINKS_PER_FRAME: u8 = WORKERS_FOR_A_TABLE;

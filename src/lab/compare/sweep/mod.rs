@@ -18,9 +18,9 @@ use crate::state::page::job_queue::{WORKERS, workers_for};
 use crate::state::page::outbox::{Outbox, Tone};
 use crate::state::run::Run;
 use crate::state::run::side::Side;
-use crate::state::worker::trials::{BATCH, Requester, link_of};
-use crate::state::worker::tried::{Job, Tried};
+use crate::state::worker::tried::{Job, Requester, Tried};
 use crate::state::workspace::Workspace;
+use crate::state::workspace::trials::{BATCH, link_of};
 
 /// The maximum number of values of the second parameter, because each has a line in the chart.
 const LINES: usize = 4;

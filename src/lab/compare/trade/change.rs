@@ -10,8 +10,8 @@ use super::designs::{Designs, have_same_conditions};
 use super::{Trade, applies, period};
 use crate::design::setup::headline::Phrase;
 use crate::state::run::side::Side;
-use crate::state::worker::trials::link_of;
 use crate::state::workspace::Workspace;
+use crate::state::workspace::trials::link_of;
 
 /// The place where a change was made. The table's left column stays through repeated changes in one place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

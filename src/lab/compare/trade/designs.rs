@@ -11,7 +11,7 @@ use super::period;
 use super::{Source, headings};
 use crate::state::run::Run;
 use crate::state::run::account::incident::ChangeKind;
-use crate::state::worker::trials::link_of;
+use crate::state::workspace::trials::link_of;
 
 /// A link's period may end this long after its moment.
 const LOOK_AHEAD: Span = Span::from_s(3_600);

@@ -11,9 +11,9 @@ use super::difference::{Effect, Measure, Pair};
 use super::{period, trials};
 use crate::state::run::Run;
 use crate::state::run::changes::is_change;
-use crate::state::worker::trials::link_of;
 use crate::state::worker::tried::Tried;
 use crate::state::workspace::Workspace;
+use crate::state::workspace::trials::link_of;
 
 pub(super) struct Drag {
     pub(super) changed: Time,

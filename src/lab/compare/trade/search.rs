@@ -10,9 +10,9 @@ use super::{period, texts, trials};
 use crate::state::page::outbox::Tone;
 use crate::state::run::account::incident::ChangeKind;
 use crate::state::run::side::Side;
-use crate::state::worker::trials::link_of;
 use crate::state::worker::tried::Tried;
 use crate::state::workspace::Workspace;
+use crate::state::workspace::trials::link_of;
 
 /// The inputs of a search.
 #[derive(Clone, PartialEq)]

@@ -4,9 +4,9 @@ use netsplit_experiments::trial::{Measure, Period, Plan};
 
 use super::period::is_steady;
 use crate::state::run::side::Side;
-use crate::state::worker::trials::{Requester, WORKERS_FOR_A_TABLE};
-use crate::state::worker::tried::{Job, Tried};
+use crate::state::worker::tried::{Job, Requester, Tried};
 use crate::state::workspace::Workspace;
+use crate::state::workspace::trials::WORKERS_FOR_A_TABLE;
 
 /// Returns the outcomes once all are known. An outcome is `None` if its design is invalid, or needs too many events.
 pub(super) fn outcomes(

@@ -289,7 +289,7 @@ fn a_worker_finds_the_lines_of_an_event_until_the_run_changes() {
 #[ignore = "needs Node"]
 fn a_sweep_of_many_scripted_nodes_uses_fewer_workers_and_reports_errors() {
     let mut lab = open("throw new Error('oops');", 0);
-    lab.workspace.trials = crate::state::worker::trials::Trials::new(8);
+    lab.workspace.trials = crate::state::workspace::trials::Trials::new(8);
     let mut start = |nodes: &str| {
         lab.dispatch(To::A, &|lab, side| {
             let run = &lab.workspace.runs[side];

@@ -19,7 +19,7 @@ pub(crate) fn workers_for(scenario: &Scenario, cores: u8) -> u8 {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum JobQueue {
     Models,
-    /// The [pool](crate::state::worker::trials) that all tables, offers and sweeps share.
+    /// The workspace's pool, which all tables, offers and sweeps share.
     Trials(u8),
     FaultSearch(u8),
     Evidence,

@@ -8,7 +8,6 @@ mod scripts;
 #[cfg(test)]
 pub(crate) mod tests;
 mod texts;
-pub mod trials;
 pub mod tried;
 
 use std::collections::VecDeque;
@@ -35,8 +34,7 @@ use netsplit_gradebook::assignment::token::Token;
 use crate::state::on_demand::has_scripting;
 use crate::state::run::script::budget;
 pub use scripts::{LINE_EVENTS, ScriptLines, TurnEffect};
-use trials::Requester;
-use tried::{Job, JobState, RunningJob, Tried};
+use tried::{Job, JobState, Requester, RunningJob, Tried};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Task {

@@ -6,7 +6,7 @@ use netsplit_scripting::journal::{Change, Journal};
 use netsplit_sim::time::{Span, Time};
 use serde::{Deserialize, Serialize};
 
-use super::trials::Requester;
+use super::tried::Requester;
 use super::{Report, Task, Worker, first_problem, texts};
 use crate::state::on_demand::{has_script, has_scripting};
 use crate::units;

@@ -2,7 +2,6 @@
 
 use netsplit_experiments::sweep::Results;
 
-use super::trials::Trials;
 use super::*;
 use crate::Lab;
 use crate::compare::trade::tests::first_screen;
@@ -11,6 +10,7 @@ use crate::shell::tests::driver::Driver;
 use crate::state::page::effect::Effect;
 use crate::state::page::job_queue::JobQueue;
 use crate::state::run::side::Side;
+use crate::state::workspace::trials::Trials;
 
 /// The page's workers for trials.
 #[derive(Default)]

@@ -17,6 +17,15 @@ use crate::state::run::account::clients::Trouble;
 use crate::state::run::causes::stale::StaleCause;
 use crate::state::run::{Accuracy, Run};
 
+/// The most urgent first. It takes workers away from the later ones.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Requester {
+    #[default]
+    Trade,
+    AllModes,
+    Sweep,
+}
+
 /// Everything that a trial's result depends on.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Job {

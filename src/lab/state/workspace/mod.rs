@@ -18,6 +18,7 @@ mod rules;
 pub mod runs;
 pub mod saved_runs;
 pub(crate) mod texts;
+pub(crate) mod trials;
 mod undo;
 mod watching;
 
@@ -37,12 +38,12 @@ use crate::state::page::work::Edit;
 use crate::state::run::large_cluster::longest_delay;
 use crate::state::run::side::Side;
 use crate::state::run::{Accuracy, Run};
-use crate::state::worker::trials::Trials;
 use branches::Branches;
 use clock::{Clock, SEEK};
 use earlier_step::EarlierStep;
 use runs::Runs;
 use saved_runs::{SavedRuns, SceneProgress, StoredRuns};
+use trials::Trials;
 use undo::history::History;
 
 /// Virtual milliseconds per second. At a lower speed, timers take too long to fire.

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::design::setup::headline::Phrase;
-use crate::state::worker::trials::Trials;
+use crate::state::workspace::trials::Trials;
 
 fn with_two_cores() -> Lab {
     let mut lab = first_screen(5_000);

@@ -6,13 +6,12 @@ use netsplit_experiments::trial::Failure;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::link::{self, SharedRun};
 use netsplit_sim::time::Time;
-use serde::{Deserialize, Serialize};
 
-use super::Task;
-use super::tried::{Job, Tried};
 use crate::state::page::effect::Effect;
 use crate::state::page::job_queue::{JobQueue, WORKERS};
 use crate::state::page::outbox::Outbox;
+use crate::state::worker::Task;
+use crate::state::worker::tried::{Job, Requester, Tried};
 
 /// For a table, a further worker takes longer to start than its share of the trials takes to run.
 pub(crate) const WORKERS_FOR_A_TABLE: u8 = 4;
@@ -20,15 +19,6 @@ pub(crate) const WORKERS_FOR_A_TABLE: u8 = 4;
 pub(crate) const BATCH: usize = 16;
 /// For each requester, so that a sweep doesn't evict a table. It is enough for every mode in several periods.
 const REMEMBERED: usize = 100;
-
-/// The most urgent first. It takes workers away from the later ones.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Requester {
-    #[default]
-    Trade,
-    AllModes,
-    Sweep,
-}
 
 const REQUESTERS: [Requester; 3] = [Requester::Trade, Requester::AllModes, Requester::Sweep];
 
@@ -42,7 +32,7 @@ pub(crate) fn link_of(mut scenario: Scenario) -> Result<String, String> {
 }
 
 #[derive(Default)]
-pub struct Trials {
+pub(crate) struct Trials {
     cores: u8,
     /// The oldest first.
     known: VecDeque<(Requester, Job, Result<Tried, Failure>)>,
