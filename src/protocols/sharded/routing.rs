@@ -12,8 +12,8 @@ use super::message::{Job, Message, asking_node};
 use super::{Flaw, HELD, Note, RUNNING, Refusal, Sharded, sessions};
 use crate::prelude::*;
 
-/// A write isn't run again later than this after its first run. Its client has probably moved on, so it would only overwrite
-/// newer values.
+/// A node keeps an unfinished write for this long after its first run. Later its client has probably moved on, so the write
+/// would only overwrite newer values.
 const RERUN_WITHIN: Span = Span::from_s(1);
 
 /// A request that this node's replica got, and hasn't responded to.
@@ -60,6 +60,7 @@ impl Sharded {
             }
             return;
         }
+        job.requests().iter().for_each(|request| _ = self.taken_back.remove(&request.op));
         let to = self.target(shard);
         self.traffic.passed_on += 1;
         match job {
@@ -239,13 +240,18 @@ impl Sharded {
     /// Retries waiting jobs.
     pub(super) fn try_held(&mut self, context: &mut Context<'_, Self>) {
         for (job, from_client) in std::mem::take(&mut self.held) {
-            let started = job.requests().first().and_then(|request| self.taken_back.get(&request.op));
-            if !from_client && started.is_some_and(|at| context.monotonic_clock().since(*at) > RERUN_WITHIN) {
-                self.give_up(job, &Answer::Unknown(Refusal::ShardReplaced.reason()), context);
-            } else {
+            // It gets no response, which would also end a retry that the client has sent since.
+            if from_client || !self.expires(&job, context.monotonic_clock()) {
                 self.dispatch(job, from_client, context);
             }
         }
+    }
+
+    /// Forgets a write that was taken back, if it is too old to run again. Returns whether it was.
+    fn expires(&mut self, job: &Job, now: Time) -> bool {
+        let Some(&Request { op, .. }) = job.requests().first() else { return false };
+        let is_old = self.taken_back.get(&op).is_some_and(|started| now.since(*started) > RERUN_WITHIN);
+        is_old && self.taken_back.remove(&op).is_some()
     }
 
     /// Holds a sealed replica's unfinished requests for the shard that serves their keys next. A write may already have been
