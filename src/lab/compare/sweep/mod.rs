@@ -66,6 +66,8 @@ const COMMON_KNOBS: [&str; 8] = [
 pub struct ParameterSweep {
     /// The design that the form was last fitted to.
     of: Option<Scenario>,
+    /// The scenario that had that design. An edit of it ends a preset, but a move of the playhead doesn't.
+    source: Option<Scenario>,
     /// While a preset is chosen, the form sweeps its scenario instead of the lab's.
     preset: Option<Prepared>,
     knobs: Vec<SweepParameter>,
@@ -205,7 +207,10 @@ impl ParameterSweep {
             self.seconds = libm::ceil(end.as_ms() / 1_000.0).to_string();
             (self.seeds, self.measure) = ("10".to_owned(), "write.p50_ms".to_owned());
         }
-        self.leave_preset();
+        if self.source.replace(session.scenario().clone()).as_ref() != Some(session.scenario()) {
+            self.preset = None;
+        }
+        self.list_choices();
     }
 
     /// Returns the form to the lab's own run.

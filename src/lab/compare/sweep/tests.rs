@@ -4,8 +4,10 @@ use netsplit_experiments::sweep::Sweep;
 use netsplit_scenario::model::{Overrides, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::Time;
 
 use super::presets;
+use crate::design::setup::controls::Entry;
 use crate::shell::tests::driver::Driver;
 use crate::state::examples::{self, WELCOME, place_of};
 use crate::state::run::side::Side;
@@ -125,4 +127,18 @@ fn a_sweep_reaches_the_last_step_unless_it_is_shortened() {
         lab.compare.sweep.start(&mut lab.workspace, Side::A);
         assert_eq!(lab.compare.sweep.runs().expect("it has started").sweep.unplayed_steps(), unplayed);
     }
+}
+
+#[test]
+fn a_preset_outlasts_a_move_of_the_playhead_but_not_an_edit() {
+    let mut lab = crate::shell::tests::played(1_000);
+    lab.enter("acks", &Entry::Number(1.0), true);
+    assert!(matches!(lab.run(Side::A).session.scenario().script[0].action, StepAction::Configure { .. }));
+    lab.compare.sweep.choose_preset(&lab.workspace.runs[Side::A], &presets::ALL[0]);
+    lab.workspace.seek(Side::A, Time::ZERO);
+    lab.compare.sweep.fit(&lab.workspace.runs[Side::A].session);
+    assert!(lab.compare.sweep.preset().is_some());
+    lab.enter("acks", &Entry::Number(0.0), true);
+    lab.compare.sweep.fit(&lab.workspace.runs[Side::A].session);
+    assert!(lab.compare.sweep.preset().is_none());
 }

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use crate::state::run::account::Consequence;
 use crate::state::run::account::clients::Trouble;
 use crate::state::run::causes::stale::StaleCause;
+use crate::state::run::script::budget;
 use crate::state::run::{Accuracy, Run};
 
 /// The most urgent first. It takes workers away from the later ones.
@@ -109,6 +110,7 @@ impl Job {
 
 impl RunningJob {
     pub(super) fn advance(mut self: Box<Self>, events: u64) -> JobState {
+        let events = budget(self.session.scenario(), events);
         match self.trial.advance(&mut self.session, events) {
             Step::Measured if matches!(self.job.plan.measure, Measure::Totals { .. }) => {
                 let mut run = Run::of(self.session);
