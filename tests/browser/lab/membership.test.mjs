@@ -1,4 +1,4 @@
-// Building a cluster on the map. The joins themselves are tested natively (src/lab/membership/tests.rs).
+// Building a cluster on the map. The joins themselves are tested natively (src/lab/design/membership/tests.rs).
 
 import { assertClean, assertGood, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, menuOf, play, settled } from '../support/lab.mjs';
@@ -29,8 +29,8 @@ for (const [input, options, activate] of sample('input devices', [
       await expect(page.locator(`#word-${word}`)).toContainText(phrase);
       await settled(page);
     }
-    await play(page, true);
-    await hurry(page, 5);
+    // A phone says that the node is waiting only until a client goes unserved, so the run stays paused during the gestures.
+    await play(page, false);
     // The link's label covers its middle, and opens its menu.
     await activate(page.locator(input === 'keyboard' ? '[data-link="n1-n2"]' : '[data-menu="n1-n2"]').first());
     if (input !== 'keyboard') await activate(page.locator('.menu [data-action="cut"]'));
@@ -38,8 +38,10 @@ for (const [input, options, activate] of sample('input devices', [
     for (const name of input === 'touch' ? ['more', 'more-add'] : ['add-node']) await activate(control(page, name));
     await expect(page.locator('#add-effect')).toContainText('joins now');
     await activate(page.locator('[data-add-at="London"]'));
-    await page.locator('[data-node="n6"][data-state="behind"]').waitFor();
+    await play(page, true);
     await page.getByText('n6 is waiting to join').first().waitFor();
+    await hurry(page, 5);
+    await page.locator('[data-node="n6"][data-state="behind"]').waitFor();
     await activate(control(page, 'mend'));
     await page.locator('[data-node="n6"][data-state="up-to-date"][aria-label*="follower"]').waitFor();
     assertClean(page);
