@@ -1,4 +1,4 @@
-// Starts a worker of the lab. It runs the page's own program (src/lab-page/check/jobs/in_worker.rs).
+// Starts a worker of the lab. It runs the page's own program (src/lab-page/state/worker/in_worker.rs).
 
 /** @param {Error} error The page hears of an exception, but not of a rejected promise. */
 function reportFailedDownload(error = new Error('A module of the worker did not load.')) {

@@ -7,7 +7,7 @@ const progressStorage = (() => {
   const { KEYS, local } = browserStorage;
   /** The exercise's id follows it (src/learning/workbench-page/saving.rs). */
   const DRAFT = 'netsplit.exercise.';
-  /** The lab's lists (src/lab/teach/present/list.rs, src/lab/state/unfinished/list.rs). */
+  /** The lab's lists (src/lab/teach/present/list.rs, src/lab/teach/unfinished/list.rs). */
   const [SLIDES, UNFINISHED] = ['netsplit.present', 'netsplit.unfinished'];
   /** The lab reads no more than this. */
   const MOST_SLIDES = 50;

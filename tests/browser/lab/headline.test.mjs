@@ -1,4 +1,4 @@
-// The sentence above the map and its menus. What the phrases say is tested natively (src/lab/setup/headline/tests.rs).
+// The sentence above the map and its menus. What the phrases say is tested natively (src/lab/design/setup/headline/tests.rs).
 
 import assert from 'node:assert/strict';
 

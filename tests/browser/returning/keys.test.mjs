@@ -1,4 +1,4 @@
-// Keys in lists and menus, and the time bar on short screens. Which entry a key leads to is tested natively (src/lab/page/menu_keys.rs).
+// Keys in lists and menus, and the time bar on short screens. Which entry a key leads to is tested natively (src/lab/state/page/menu_keys.rs).
 
 import assert from 'node:assert/strict';
 

@@ -1,4 +1,4 @@
-// The Load slider and the throughput meter. The rates and the sentences are checked natively (src/lab/load/tests.rs).
+// The Load slider and the throughput meter. The rates and the sentences are checked natively (src/lab/design/load/tests.rs).
 
 import assert from 'node:assert/strict';
 
