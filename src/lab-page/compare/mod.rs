@@ -1,4 +1,4 @@
-//! What another design would do.
+//! Compares the design with other designs.
 
 pub(crate) mod all_modes;
 pub(crate) mod pin;

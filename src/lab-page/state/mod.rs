@@ -1,4 +1,4 @@
-//! What every component rests on: the browser, the widgets, the time bar and the workers.
+//! The parts that all components share: the browser, the widgets, the time bar and the workers.
 
 pub(crate) mod browser;
 pub(crate) mod playback;

@@ -1,4 +1,4 @@
-//! What another design would do.
+//! Compares the design with other designs.
 
 pub mod all_modes;
 pub mod pin;

@@ -45,7 +45,7 @@ impl Explain {
     }
 }
 
-/// What went wrong with a request: it was lost, failed or was stale. `None` if it was at most slow.
+/// The problem to explain for a request that was lost, failed or was stale. `None` for any other request, even a slow one.
 pub(crate) fn subject_of(run: &mut Run, op: OpId) -> Option<Subject> {
     let is_doomed = run.writes_to_discard().is_some_and(|(_, writes)| writes.contains(&op));
     let losses = run.session.lost_writes();

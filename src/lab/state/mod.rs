@@ -1,4 +1,4 @@
-//! What every feature rests on: the open runs, the clock, undo, the address, storage and workers.
+//! The state that all features share: the open runs, the clock, undo, the address, storage and workers.
 
 pub mod examples;
 pub mod geometry;

@@ -20,7 +20,7 @@ pub(super) struct Designs {
     pub(super) previous: Scenario,
     /// The design before the latest change, if `previous` is older than that.
     pub(super) latest: Option<Scenario>,
-    /// The left column that `previous` stands in for, while the open run has that design itself.
+    /// The left column that `previous` replaces, while the open run has that design itself.
     anchor: Option<Scenario>,
     /// A copy of the open run's scenario, to tell a repair from other edits.
     current: Scenario,

@@ -172,7 +172,7 @@ fn key_to_watch(run: &Run) -> Key {
     let is_quiet = scenario.clients.iter().all(|client| client.pace.sends_nothing());
     let scripted = run.scripted_calls().next_back().filter(|_| is_quiet).map(Call::key);
     let usual = if run.session.has_registers() { Key::QUIET } else { Key(0) };
-    // A selected shard stands for any of its keys.
+    // Selecting a shard selects no particular key, so prefer the usual key if the shard has it.
     let has_usual = |key: &Key| {
         run.pointed.chose_shard
             && run.shard_map().is_some_and(|map| map.owner_index(*key) == map.owner_index(usual))

@@ -81,7 +81,7 @@ pub(crate) struct SceneMode {
     pub(crate) requests: Vec<(ClientId, Call)>,
 }
 
-/// What a presentation, a scene or an assignment hides or forbids. Only `teach` imposes them, and all other folders obey them.
+/// The restrictions of a presentation, a scene or an assignment. Only `teach` imposes them, and all other folders obey them.
 #[derive(Default)]
 pub(crate) struct Restrictions {
     pub(crate) is_presenting: bool,

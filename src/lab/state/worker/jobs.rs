@@ -1,4 +1,4 @@
-//! What all kinds of background jobs share.
+//! The state that all kinds of background jobs share.
 
 use super::Task;
 

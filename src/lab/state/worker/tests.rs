@@ -1,4 +1,4 @@
-//! The pool's results are those of trials that are played in one piece, whoever asks for them.
+//! Tests that the pool gives every requester the same results as an uninterrupted trial.
 
 use netsplit_experiments::sweep::Results;
 

@@ -86,7 +86,7 @@ fn another_tab_updates_the_list_unless_it_came_from_a_link() {
     let list = &lab.teach.present.list;
     let longer = [&list[1..], &list[..1], &list[1..]].concat();
     lab.teach.present.remember(&list::write(&longer));
-    assert_eq!(seen(&lab).0, Some(1), "the run on the wall is the same");
+    assert_eq!(seen(&lab).0, Some(1), "the projector shows the same run");
     lab.apply(|lab| lab.teach.present.show_entry(&mut lab.workspace, &mut lab.teach.guided, 2, Step::Hidden));
     lab.teach.present.remember(&list::write(&longer));
     assert_eq!(seen(&lab).0, Some(2), "and not its twin");
@@ -196,7 +196,7 @@ fn lessons() -> Vec<String> {
     slides.map(|slides| format!("#/present/{}", list::write(&slides.collect::<Vec<_>>()))).collect()
 }
 
-/// What the class sees once the page is idle.
+/// The projector view once the page is idle.
 #[derive(Debug, PartialEq)]
 struct Screen {
     place: (Option<usize>, Step),
