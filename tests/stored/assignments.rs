@@ -2,8 +2,9 @@
 
 use netsplit_gradebook::assignment::marks::{Mark, Marker};
 use netsplit_gradebook::assignment::token::Token;
-use netsplit_gradebook::assignment::{Assignment, Permission, Trial, exercises, open, solutions};
+use netsplit_gradebook::assignment::{Assignment, Permission, Trial, exercises, solutions};
 use netsplit_gradebook::level;
+use netsplit_scenario::link::open;
 use serde_json::{Map, Value, json};
 
 use super::{Record, scenario_fields};

@@ -71,8 +71,9 @@ fn complete_addresses(mark: &mut Mark, root: &str) {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_gradebook::assignment::Assignment;
     use netsplit_gradebook::assignment::token::Token;
-    use netsplit_gradebook::assignment::{Assignment, open};
+    use netsplit_scenario::link::open;
 
     use crate::tests::{netsplit, with_files};
 

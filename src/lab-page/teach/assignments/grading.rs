@@ -1,7 +1,7 @@
 //! The panel that takes a class's submissions.
 
 use netsplit_gradebook::Site;
-use netsplit_gradebook::assignment::{self, Assignment, puzzles, solutions};
+use netsplit_gradebook::assignment::{Assignment, puzzles, solutions};
 use netsplit_lab::state::page::job_queue::Batch;
 use web_sys::HtmlInputElement;
 
@@ -67,7 +67,8 @@ fn title(assignment: &Assignment) -> Option<String> {
         (_, Some(name)) => {
             puzzles::all().into_iter().find(|(_, own, _)| *own == name).map(|(.., title)| title)
         }
-        _ => Some(assignment::open(&assignment.start).ok()?.title).filter(|title| !title.is_empty()),
+        _ => Some(netsplit_scenario::link::open(&assignment.start).ok()?.title)
+            .filter(|title| !title.is_empty()),
     }
 }
 

@@ -23,6 +23,7 @@ pub mod token;
 pub mod trials;
 pub mod victim;
 
+use netsplit_scenario::link::open;
 use netsplit_scenario::link::{self, percent_decoded};
 use netsplit_scenario::{Problem, Scenario};
 use netsplit_sim::time::Time;
@@ -197,10 +198,6 @@ impl Assignment {
 pub fn code_in(address: &str) -> Option<&str> {
     let after = |mark: &str| Some(address.rsplit_once(mark)?.1);
     after("#/task/").or_else(|| after(&format!("#{}=", exercises::FRAGMENT)))
-}
-
-pub fn open(code: &str) -> Result<Scenario, String> {
-    link::decode(code).map(|shared| shared.scenario).map_err(first_problem)
 }
 
 fn first_problem(problems: Vec<Problem>) -> String {
