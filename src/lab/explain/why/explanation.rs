@@ -108,7 +108,7 @@ pub(super) fn explain_loss(run: &mut Run, op: OpId) -> Option<Explanation> {
     let end = lost.map_or(run.session.now(), |lost| run.time_of(lost.event));
     let mut bars = vec![Bar::of_operation(run, write, Look::Plain)];
     let mut says = lost.map(|lost| texts::sentence(run.loss_reason(&lost))).unwrap_or_default();
-    if let Some(Failover { old, new, at, accepted_afterwards }) =
+    if let Some(Failover { old, new, at, accepted_afterwards, .. }) =
         run.failover(write, lost.as_ref(), &run.takeovers())
     {
         let role = run.leader_word().unwrap_or(texts::PRIMARY);

@@ -63,21 +63,16 @@ fn losses(run: &Run, Damage { lost, doomed, .. }: &Damage) -> Option<Status> {
             Status::new(Tone::Lost, text).about(why).because([Cause::Lacks(*leader, writes.clone())]),
         );
     };
-    let takeovers = run.takeovers();
+    let (takeovers, mut known) = (run.takeovers(), None);
     let cause_of = |(_, one): &(Time, LostWrite)| {
-        let failover = run.operation(one.op).and_then(|write| run.failover(write, Some(one), &takeovers));
+        let write = run.operation(one.op);
+        let failover = write.and_then(|write| run.next_failover(write, Some(one), &takeovers, &mut known));
         failover.map_or(Cause::Destroyed(*one), |failover| Cause::Failover(one.op, failover))
     };
     let causes: Vec<Cause> = lost.iter().map(cause_of).collect();
-    let [lagged, afterwards] = [false, true].map(|is_late| {
-        causes
-            .iter()
-            .filter(|cause| matches!(cause, Cause::Failover(_, one) if one.accepted_afterwards == is_late))
-            .count()
-    });
     let (reason, writes) = (run.clause(causes.last()?), counted(lost.len()));
-    let text = if lagged > 0 && afterwards > 0 && lagged + afterwards == lost.len() {
-        texts::are_lost(writes, texts::ARE, texts::both_causes(lagged, afterwards, role))
+    let text = if let Some(counts) = counts_by_cause(&causes, role) {
+        texts::are_lost(writes, texts::ARE, counts)
     } else if causes.iter().all(|cause| run.clause(cause) == reason) {
         texts::are_lost(writes, if lost.len() == 1 { texts::IS } else { texts::ARE }, reason)
     } else {
@@ -86,11 +81,34 @@ fn losses(run: &Run, Damage { lost, doomed, .. }: &Damage) -> Option<Status> {
     let more = doomed.as_ref().map(|(_, writes)| texts::more_will_be_lost(writes.len(), run.will_or_may()));
     let status = Status::new(Tone::Lost, text + &more.unwrap_or_default());
     // The first write after the takeover shows best how two primaries came about.
+    let are_failovers = causes.iter().all(|cause| matches!(cause, Cause::Failover(..)));
     let example = causes.iter().find_map(|cause| match cause {
-        Cause::Failover(op, one) if one.accepted_afterwards && lagged + afterwards == lost.len() => Some(*op),
+        Cause::Failover(op, one) if one.accepted_afterwards && are_failovers => Some(*op),
         _ => None,
     });
     Some(status.about(Some(Subject::LostWrite(example.unwrap_or(latest.op)))).because(causes))
+}
+
+/// Such as `1 to replication lag, 3 to a cut`. `None` unless failovers lost all the writes, in several ways and with at most one fault.
+fn counts_by_cause(causes: &[Cause], role: &str) -> Option<String> {
+    let (mut lagged, mut blocked, mut afterwards, mut fault) = (0, 0, 0, None);
+    for cause in causes {
+        let Cause::Failover(_, one) = cause else { return None };
+        match &one.fault {
+            Some(own) if fault.get_or_insert(own).text != own.text => return None,
+            Some(_) => blocked += 1,
+            None if one.accepted_afterwards => afterwards += 1,
+            None => lagged += 1,
+        }
+    }
+    let mut counts = Vec::new();
+    counts.extend((lagged > 0).then(|| texts::to_lag(lagged)));
+    counts.extend(fault.map(|fault| {
+        let (is_cut, fault) = (fault.is_cut(), fault.in_the_past());
+        if is_cut { texts::to_cut(blocked, fault) } else { texts::to_downtime(blocked, fault) }
+    }));
+    counts.extend((afterwards > 0).then(|| texts::to_old_leader(afterwards, role)));
+    (counts.len() > 1).then(|| counts.join(", "))
 }
 
 /// `were_apart` says that a fault separated their nodes from those of the concurrent writes.

@@ -34,7 +34,10 @@ texts! {
     will_be_lost(writes, will, role, leader) = "«{writes} {will} be lost», because the new {role}⟦, {leader},⟧ lacks the data.";
     are_lost(writes, are, cause) = "«{writes} {are} lost»: {cause}.";
     latest_is_lost(writes, cause) = "«{writes} are lost», the latest because {cause}.";
-    both_causes(lagged, afterwards, role) = "{lagged} to ⟦replication ⟧lag, {afterwards} to the old {role}⟦, which kept accepting writes after the failover⟧";
+    to_lag(count) = "{count} to ⟦replication ⟧lag";
+    to_cut(count, fault) = "{count} to a cut⟦ ({fault})⟧";
+    to_downtime(count, fault) = "{count} to downtime⟦ ({fault})⟧";
+    to_old_leader(count, role) = "{count} to the old {role}⟦, which kept accepting writes after the failover⟧";
     more_will_be_lost(count, will) = "⟦ {count} more {will} be lost.⟧";
     lost_earlier(writes_were) = "{writes_were} lost earlier.";
     overwritten(writes_were, how) = "«{writes_were} overwritten» {how}.";

@@ -59,7 +59,10 @@ fn the_wipe_of_a_node_that_never_had_the_write_is_not_blamed() {
         ]"#;
     let mut lab = running(text::parse(file).expect("it is valid"));
     play_on(&mut lab, 1_000);
-    assert_eq!(said(&mut lab), "1 acknowledged write is lost: n2 was lagging behind when it became primary.");
+    assert_eq!(
+        said(&mut lab),
+        "1 acknowledged write is lost: n1–n2 was cut, so n2 was missing data when it became primary."
+    );
     let why = explain_status(&mut lab);
     for text in [why.says, why.terms, violations(&mut lab).remove(0).expectation] {
         assert!(!text.is_empty() && !text.contains("wipe"), "{text}");

@@ -97,9 +97,9 @@ fn lost_writes_are_counted_by_their_cause() {
     heal(&mut lab, 2_000);
     let text = said(&mut lab);
     let numbers: Vec<usize> = text.split(' ').filter_map(|word| word.parse().ok()).collect();
-    assert!(text.contains("to replication lag") && text.contains("to the old primary"), "{text}");
+    assert!(text.contains("to a cut") && text.contains("to the old primary"), "{text}");
     assert_eq!(
-        [numbers[0], numbers[1] + numbers[2]],
+        [numbers[0], numbers[1..].iter().sum()],
         [lab.run_mut(Side::A).session.lost_writes().discarded.len(); 2]
     );
 }

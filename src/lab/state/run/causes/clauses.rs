@@ -93,7 +93,10 @@ impl Run {
             Cause::Failover(_, one) if one.accepted_afterwards => {
                 texts::kept_accepting(self.node_name(one.old), self.node_name(one.new), role)
             }
-            Cause::Failover(_, one) => texts::lagged(self.node_name(one.new), role),
+            Cause::Failover(_, one) => match &one.fault {
+                Some(fault) => texts::missed_data(fault.in_the_past(), self.node_name(one.new), role),
+                None => texts::lagged(self.node_name(one.new), role),
+            },
             Cause::Destroyed(lost) => self.loss_reason(lost),
             Cause::TookOver(node) => texts::has_taken_over(self.node_name(*node), role),
             Cause::Leaderless(_)

@@ -10,6 +10,7 @@ use netsplit_sim::ids::{Endpoint, EventId, NodeId, OpId, SiteId};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
+use super::clauses::in_brackets;
 use super::texts;
 use crate::describe::Names;
 use crate::state::run::Run;
@@ -29,6 +30,11 @@ pub struct Fault {
 impl Fault {
     pub(crate) fn is_cut(&self) -> bool {
         self.place.is_some_and(|[a, b]| a != b)
+    }
+
+    /// A clause about a cut, crash or pause that may be over, such as `Ashburn was isolated`.
+    pub(crate) fn in_the_past(&self) -> String {
+        in_brackets(&self.text).replace(texts::IS, texts::WAS).replace(texts::SEPARATES, texts::SEPARATED)
     }
 }
 

@@ -20,11 +20,17 @@ texts! {
     kept_older_value(node) = "{node} kept an older value⟦ because its timestamp is newer⟧";
 
     lagged(new, role) = "{new} was lagging⟦ behind⟧ when it became {role}";
+    missed_data(fault, new, role) = "{fault}⟦, so {new} was missing data when it became {role}⟧";
     kept_accepting(old, new, role) = "{old} kept accepting writes⟦ after {new} became {role}⟧";
     has_taken_over(node, role) = "{node} has taken over as {role}";
 
     // The words with which a fault can start, apart from names.
     OPENINGS = "Messages |Several links |A partition |The link |The network ";
+    // The verbs of cuts, crashes and pauses, and their past tense.
+    IS = " is ";
+    WAS = " was ";
+    SEPARATES = " separates ";
+    SEPARATED = " separated ";
     AND = "and";
     and_also(clause, other) = "{clause}⟦ and {other}⟧";
     and_several(clause, others) = "{clause}⟦, {others}⟧";
