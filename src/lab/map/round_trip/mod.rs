@@ -127,7 +127,7 @@ impl Distances<'_> {
         let response = trace.critical_hops().last()?;
         let home = Endpoint::from(run.frame.clients.get(request.client.index())?.home);
         let (mut wire_ms, mut limit) = (0.0, None::<RoundTrip>);
-        for leg in legs(&trace) {
+        for leg in legs(run, &trace) {
             if leg.asked.is_empty() {
                 wire_ms += self.one_way_ms(leg.from, leg.to)?;
                 continue;

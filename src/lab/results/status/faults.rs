@@ -5,8 +5,7 @@ use std::cmp::Reverse;
 use netsplit_scenario::metrics::lost_writes::is_acknowledged;
 use netsplit_scenario::request_trace::Spent;
 use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::frame;
-use netsplit_sim::frame::Status as NodeStatus;
+use netsplit_sim::frame::{LinkFrame, Status as NodeStatus};
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
@@ -28,7 +27,17 @@ const TRACED_WRITES: usize = 16;
 
 /// Every active fault, or else the crashes. [`Status::with_other_crashes`] adds those.
 pub(super) fn active_faults(run: &Run, faults: &Faults<'_>) -> Vec<Cause> {
-    let (causes, down) = (faults.without_crashes(), crashed_nodes(run));
+    let is_idle = |link: &LinkFrame| {
+        let home = link.b.client().map(|client| run.frame.clients[client.index()].home);
+        home.is_some_and(|home| run.reaches(home.into(), link.b))
+    };
+    // The map doesn't show a client's links to other nodes than its own, so they are named only if they may do harm.
+    let is_served = serves_everyone(run);
+    let cuts = run.cut_links().filter(|link| !(is_served && is_idle(link))).map(|link| [link.a, link.b]);
+    let cuts = Some(cuts.collect::<Vec<_>>()).filter(|cuts| !cuts.is_empty()).map(Cause::Cuts);
+    let causes: Vec<Cause> =
+        cuts.into_iter().chain(faults.pauses_and_degradations().map(Cause::Fault)).collect();
+    let down = crashed_nodes(run);
     if causes.is_empty() && !down.is_empty() { vec![Cause::Down(down)] } else { causes }
 }
 
@@ -107,10 +116,7 @@ pub(super) fn under_fault(run: &Run, faults: &Faults<'_>) -> Option<Status> {
                 && matches!(causes[..], [Cause::Cuts(_)])
                 && (run.cut_links().all(|link| link.b.node().is_some()) || serves_everyone(run)) =>
         {
-            let is_one = faults
-                .cut_names(run.cut_links().map(|link| [link.a, link.b]).collect::<Vec<_>>().as_slice())
-                .len()
-                == 1;
+            let is_one = matches!(first, Cause::Cuts(links) if faults.cut_names(links).len() == 1);
             plainly(texts::link_is_unused(
                 &name,
                 role,
@@ -204,5 +210,6 @@ fn missed_writes<'a>(run: &'a Run, read: &'a Operation) -> impl Iterator<Item = 
 }
 
 pub(crate) fn crashed_nodes(run: &Run) -> Vec<NodeId> {
-    run.frame.nodes.iter().filter(|node| node.status == frame::Status::Down).map(|node| node.id).collect()
+    let down = run.frame.nodes.iter().filter(|node| node.status == NodeStatus::Down).map(|node| node.id);
+    down.filter(|node| run.is_present((*node).into())).collect()
 }

@@ -14,13 +14,19 @@ use crate::units;
 pub(super) fn without_leader(run: &Run, why: Leaderless, faults: &Faults<'_>) -> Status {
     let mut causes = Vec::new();
     let (name, role) = (|node: NodeId| run.node_name(node), run.leader_word().unwrap_or(texts::PRIMARY));
-    let verb = |leader| run.lost_contact(&[leader], &unreachable_from(run, leader));
+    let voters = run.voters();
+    let missing = |leader: NodeId| {
+        let mut nodes = unreachable_from(run, leader);
+        nodes.retain(|node| run.is_voter(*node));
+        nodes
+    };
+    let verb = |leader| run.lost_contact(&[leader], &missing(leader));
     let text = match why {
         Leaderless::Waits { leader, needed, .. } => {
-            let missing = unreachable_from(run, leader);
+            let missing = missing(leader);
             let to = missing.iter().map(|node| (*node).into()).collect();
             causes.push(Cause::Unreachable { from: vec![leader.into()], to, role: None });
-            let is_all = needed as usize + 1 == run.voters().len();
+            let is_all = needed as usize + usize::from(run.is_voter(leader)) == voters.len();
             let backups = if is_all {
                 texts::EVERY_BACKUP.to_owned()
             } else {
@@ -29,7 +35,7 @@ pub(super) fn without_leader(run: &Run, why: Leaderless, faults: &Faults<'_>) ->
             texts::no_write_commits(backups, verb(leader), run.place_names(&missing))
         }
         Leaderless::NoMajority { needed, members, .. } => {
-            causes = faults.among(&run.voters());
+            causes = faults.among(&voters);
             let because = (!causes.is_empty()).then(|| texts::because(in_brackets(&run.clauses(&causes))));
             texts::no_majority(role, needed, members, because.unwrap_or_default())
         }

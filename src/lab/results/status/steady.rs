@@ -106,7 +106,7 @@ fn round_trip(run: &Run, trip: RoundTrip) -> String {
         };
     }
     match role_of(from) {
-        Some(_) if run.has_primary() && trip.awaited + 1 == run.members().len() && trip.is_longest => {
+        Some(_) if run.has_primary() && trip.awaited + 1 == nodes && trip.is_longest => {
             texts::waits_for_farthest(receiver, time)
         }
         Some(_) if !run.has_primary() && trip.awaited == nodes / 2 && nodes > 2 => {

@@ -1,5 +1,6 @@
 //! The nodes and clients that haven't joined yet or have left, which the map doesn't show.
 
+use netsplit_scenario::request_trace::RequestTrace;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::protocol::MemberChange;
 
@@ -26,10 +27,25 @@ impl Run {
         self.member_change(node).is_some_and(|change| change.is_join)
     }
 
+    /// Whether a node gets a request's messages, although the request doesn't wait for it: a read replica, a node that has left,
+    /// or a newcomer that the leader doesn't count yet. A request always needs the leader, and the node that its client sent it to.
+    pub(crate) fn is_bystander(&self, trace: &RequestTrace, end: Endpoint) -> bool {
+        let (Some(node), leader) = (end.node(), self.leader()) else { return false };
+        let is_uncounted =
+            leader.is_some_and(|leader| self.frame.nodes[leader.index()].replica.non_members.contains(&node));
+        (self.session.is_read_replica(node) || !self.is_present(end) || is_uncounted && self.is_joining(node))
+            && !self.frame.nodes[node.index()].replica.leads
+            && !trace.hops.iter().any(|hop| hop.to == end && hop.from.client().is_some())
+    }
+
     /// The nodes that count for a quorum.
     pub(crate) fn voters(&self) -> Vec<NodeId> {
         let mut voters = self.members();
-        voters.retain(|node| !self.is_joining(*node) && !self.session.is_read_replica(*node));
+        voters.retain(|node| self.is_voter(*node));
         voters
+    }
+
+    pub(crate) fn is_voter(&self, node: NodeId) -> bool {
+        self.is_present(node.into()) && !self.is_joining(node) && !self.session.is_read_replica(node)
     }
 }

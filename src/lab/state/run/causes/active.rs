@@ -50,13 +50,6 @@ impl<'a> Faults<'a> {
         self.on_links(pairs.map(|pair| pair.map(Endpoint::from)))
     }
 
-    /// Every fault apart from the crashes.
-    pub(crate) fn without_crashes(&self) -> Vec<Cause> {
-        let links: Vec<[Endpoint; 2]> = self.run.cut_links().map(|link| [link.a, link.b]).collect();
-        let cuts = (!links.is_empty()).then_some(Cause::Cuts(links));
-        cuts.into_iter().chain(self.pauses_and_degradations().map(Cause::Fault)).collect()
-    }
-
     /// Describes up to three of the steps that have cut these links.
     pub(crate) fn cut_names(&self, links: &[[Endpoint; 2]]) -> Vec<String> {
         let (played, endpoints) = (self.run.session.played_scenario(), self.run.names.endpoints());

@@ -91,7 +91,7 @@ impl<'a> Faults<'a> {
         self.bands.iter().rfind(|band| band.fault == fault_spans::Fault::Loss).map(|band| self.of_band(band))
     }
 
-    pub(super) fn pauses_and_degradations(&self) -> impl Iterator<Item = Fault> {
+    pub(crate) fn pauses_and_degradations(&self) -> impl Iterator<Item = Fault> {
         let others = [fault_spans::Fault::Cut, fault_spans::Fault::Down];
         self.bands.iter().filter(move |band| !others.contains(&band.fault)).map(|band| self.of_band(band))
     }

@@ -101,7 +101,8 @@ impl Run {
     /// A request shows only the node that its client tried last. The client goes unserved because of the faults at all the others too.
     fn stranded(&self, trace: &RequestTrace, obstacle: &Obstacle) -> Option<Vec<Cause>> {
         obstacle.fault.as_ref().filter(|fault| fault.to > self.session.now())?;
-        let (id, nodes) = (trace.operation.client, self.members());
+        let (id, mut nodes) = (trace.operation.client, self.members());
+        nodes.retain(|node| !self.is_joining(*node));
         let may_switch =
             nodes.len() > 1 && self.session.setup().clients[id.index()].failover != Failover::Off;
         let links = nodes.into_iter().map(|node| [id.into(), node.into()]);
@@ -165,6 +166,13 @@ impl Run {
         Some([Cause::Shortfall(rule)].into_iter().chain(faults).collect())
     }
 
+    fn needed_hops<'a>(&self, trace: &'a RequestTrace) -> impl Iterator<Item = &'a Hop> {
+        trace
+            .hops
+            .iter()
+            .filter(|hop| !self.is_bystander(trace, hop.from) && !self.is_bystander(trace, hop.to))
+    }
+
     /// One of its messages spent much of the request's time at a node that was paused or busy.
     fn queued(&self, trace: &RequestTrace, faults: &Faults<'_>) -> Option<Obstacle> {
         let wait = |hop: &Hop| match hop.fate {
@@ -172,7 +180,7 @@ impl Run {
             Fate::Handled { arrived, at, .. } => at.min(trace.end).0.saturating_sub(arrived.0),
             Fate::InFlight | Fate::Lost { .. } => 0,
         };
-        let hop = trace.hops.iter().max_by_key(|hop| wait(hop))?;
+        let hop = self.needed_hops(trace).max_by_key(|hop| wait(hop))?;
         let node = hop.to.node().filter(|_| 4 * wait(hop) > trace.latency().0)?;
         let queue = self.frame.nodes.get(node.index())?.queue;
         let (fault, cause) = match faults.stopped(hop.to) {
@@ -204,7 +212,7 @@ impl Run {
     }
 
     fn lost_own(&self, trace: &RequestTrace, faults: &Faults<'_>) -> Option<Obstacle> {
-        let lost = trace.hops.iter().filter_map(|hop| match hop.fate {
+        let lost = self.needed_hops(trace).filter_map(|hop| match hop.fate {
             Fate::Lost { at, why } if at <= trace.end => Some(Dropped { from: hop.from, to: hop.to, why }),
             _ => None,
         });
@@ -231,7 +239,7 @@ impl Run {
         let lost = trace.recent_losses(self.session.cluster()).into_iter().filter_map(|loss| {
             let to = if loss.from == from { loss.to } else { loss.from };
             let counts = loss.why == DropCause::Cut || loss.why == DropCause::NodeDown && loss.from == from;
-            counts.then_some(Dropped { from, to, why: loss.why })
+            (counts && !self.is_bystander(trace, to)).then_some(Dropped { from, to, why: loss.why })
         });
         let lost: Vec<Dropped> = lost.collect();
         let (obstacle, peers) = self.lost(trace, faults, *lost.iter().min_by_key(|one| one.to)?, &lost);
