@@ -8,6 +8,7 @@ use super::{Trade, texts};
 use crate::map::Map;
 use crate::results::status::damage::other_losses;
 use crate::results::status::result::{Headline, has_fresh_reads, serves_everyone};
+use crate::results::status::steady::round_trip;
 use crate::results::status::{Status, Tone, texts as status_texts};
 use crate::state::run::Run;
 use crate::state::run::account::Consequence;
@@ -211,6 +212,7 @@ fn after_drag(map: Map<'_>, drag: &Drag, live: &Status) -> Option<Status> {
     };
     let stale = real(Measure::Stale).map(|_| sentence(&pair.clause(Measure::Stale)));
     let basis = texts::with_and_without(offer::describe(drag.period));
+    let mut waits = Vec::new();
     let (tone, text, detail) = match [Measure::WriteTime, Measure::ReadTime].into_iter().find_map(real) {
         Some((measure, effect)) => {
             let requests =
@@ -220,15 +222,20 @@ fn after_drag(map: Map<'_>, drag: &Drag, live: &Status) -> Option<Status> {
             } else {
                 texts::are_faster(requests)
             };
-            let trips = map.limiting_trip(map.recent_drag()).zip(map.limiting_trip(None));
-            let is_cause = trips.is_some_and(|(old, new)| effect == Effect::Price && new.ms > old.ms);
-            let text = match measure {
-                Measure::WriteTime if is_cause && !live.waits.is_empty() => {
-                    let (first, rest) = live.text.split_at(live.text.ceil_char_boundary(1));
+            let trip = map.changed_trip(effect == Effect::Price).filter(|_| measure == Measure::WriteTime);
+            let cause = trip.map(|trip| round_trip(map.run, trip));
+            waits = trip.iter().map(|trip| trip.wait).collect();
+            let text = match cause {
+                Some(cause) if effect == Effect::Price => {
+                    let (first, rest) = cause.split_at(cause.ceil_char_boundary(1));
                     texts::lead_because(lead, first.to_lowercase() + rest)
                 }
-                Measure::WriteTime => texts::lead(sentence(&lead), explanation(live)),
-                _ => texts::lead(sentence(&lead), ""),
+                Some(cause) => texts::lead(sentence(&lead), cause),
+                // A round trip that hasn't changed explains nothing.
+                None if measure == Measure::WriteTime && live.waits.is_empty() => {
+                    texts::lead(sentence(&lead), explanation(live))
+                }
+                None => texts::lead(sentence(&lead), ""),
             };
             (Tone::Latency, text, stale.map(|stale| format!("{stale} {basis}")).unwrap_or_default())
         }
@@ -238,5 +245,5 @@ fn after_drag(map: Map<'_>, drag: &Drag, live: &Status) -> Option<Status> {
         }
         None => (Tone::Stale, texts::lead(stale?, texts::REQUESTS_ARE_UNCHANGED), basis),
     };
-    Some(Status { text, tone, ..live.clone() }.after(&detail))
+    Some(Status { text, tone, waits, ..live.clone() }.after(&detail))
 }

@@ -25,6 +25,11 @@ use crate::state::run::causes::Wait;
 use last_drag::last_drag;
 use legs::{Leg, legs};
 
+/// A write's trip to the node that takes it is its limit if that is this many times as long as the wait for replicas.
+const DOMINANT: f64 = 4.0;
+/// A shorter trip makes no noticeable difference.
+const NOTICEABLE_MS: f64 = 1.0;
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct RoundTrip {
     pub(crate) wait: Wait,
@@ -44,6 +49,8 @@ pub(crate) struct Write {
     wire_ms: f64,
     /// `None` if it only went to its client's own node, or if no single round trip limits it, as in a chain.
     pub(crate) limit: Option<RoundTrip>,
+    /// The longest link on its way to the node that responded, and the round trip that it waited for.
+    trips: [Option<RoundTrip>; 2],
 }
 
 struct Distances<'a> {
@@ -144,15 +151,25 @@ impl Distances<'_> {
                 limit = Some(trip);
             }
         }
-        let between_nodes = trace.critical_hops().filter(|hop| hop.from.node().and(hop.to.node()).is_some());
-        let between_nodes: Vec<[Endpoint; 2]> = between_nodes.map(|hop| [hop.from, hop.to]).collect();
-        // The client's node forwarded the write, and the response came back directly.
-        if let (None, &[link]) = (limit, &between_nodes[..]) {
-            let (wait, ms) = (Wait { op: request.id, link }, self.one_way_ms(link[0], link[1])?);
-            limit =
-                Some(RoundTrip { wait, ms: 2.0 * ms, is_replication: false, awaited: 1, is_longest: true });
+        let mut approach = None::<RoundTrip>;
+        for hop in trace.critical_hops() {
+            let (wait, ms) =
+                (Wait { op: request.id, link: [hop.from, hop.to] }, 2.0 * self.one_way_ms(hop.from, hop.to)?);
+            // A forwarded write's response goes back directly, so the forwarding counts as a round trip too.
+            if approach.is_none_or(|longest| ms > longest.ms) {
+                approach = Some(RoundTrip { wait, ms, is_replication: false, awaited: 1, is_longest: true });
+            }
+            if hop.to == response.from {
+                break;
+            }
         }
-        Some(Write { trace, wire_ms, limit })
+        // In a chain, the way to the node that responds is replication.
+        let between_nodes = trace.critical_hops().filter(|hop| hop.from.node().and(hop.to.node()).is_some());
+        let is_forwarded = between_nodes.count() == 1;
+        let trips = [approach.filter(|_| limit.is_some() || is_forwarded), limit];
+        let is_limit =
+            |trip: &RoundTrip| limit.is_none_or(|limit| trip.ms > DOMINANT * limit.ms + NOTICEABLE_MS);
+        Some(Write { trace, wire_ms, limit: trips[0].filter(is_limit).or(limit), trips })
     }
 
     /// One recent write of each client, the slowest first.
@@ -203,6 +220,29 @@ impl Map<'_> {
             return None;
         }
         Distances { map: *self, before }.writes().first()?.limit
+    }
+
+    /// The round trip that the recent drag has lengthened, or shortened: the limiting one, or else the one that changed most.
+    pub(crate) fn changed_trip(&self, is_longer: bool) -> Option<RoundTrip> {
+        let [old, new] = [self.recent_drag(), None].map(|before| Distances { map: *self, before }.writes());
+        let change = |old: Option<RoundTrip>, new: Option<RoundTrip>| {
+            let ms = new?.ms - old?.ms;
+            Some((if is_longer { ms } else { -ms }, new?)).filter(|(ms, _)| *ms > 0.0)
+        };
+        let mut most = None::<(f64, RoundTrip)>;
+        for write in &new {
+            let earlier = old.iter().filter(|old| old.trace.operation.id == write.trace.operation.id);
+            for (ms, trip) in earlier
+                .flat_map(|old| [0, 1].map(|kind| change(old.trips[kind], write.trips[kind])))
+                .flatten()
+            {
+                most = most.filter(|(most, _)| *most >= ms).or(Some((ms, trip)));
+            }
+        }
+        // A limit that has changed far less than another trip isn't the cause.
+        let limit = change(old.first()?.limit, new.first()?.limit);
+        let limit = limit.filter(|(ms, _)| most.is_none_or(|(most, _)| DOMINANT * ms >= most));
+        limit.or(most).map(|(_, trip)| trip).filter(|_| !self.run.session.is_sharded())
     }
 
     /// The drag in progress, if it changes distances. Carrying a node to another site changes nothing until it is dropped.

@@ -14,7 +14,7 @@ mod scans;
 mod seat;
 pub(crate) mod sharding_code;
 pub mod speech;
-mod steady;
+pub(crate) mod steady;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod texts;

@@ -91,13 +91,15 @@ fn long_wait(run: &Run, trace: &RequestTrace) -> Option<String> {
     })
 }
 
-/// Names the round trip that the map highlights.
-fn round_trip(run: &Run, trip: RoundTrip) -> String {
+/// Names a round trip, such as the one that the map highlights.
+pub(crate) fn round_trip(run: &Run, trip: RoundTrip) -> String {
     let ([from, to], time, nodes) = (trip.wait.link, units::ms(trip.ms), run.voters().len());
     // The nodes of a remote site take turns at replying first, so the site is named instead.
-    let site = run.site_of(to).filter(|site| run.site_of(from) != Some(*site));
-    let (sender, receiver) =
-        (run.place_name(from), site.map_or(run.place_name(to), |site| run.names.site(site)));
+    let site = |end: Endpoint| {
+        run.site_of(end).filter(|_| end.node().is_some() && run.site_of(from) != run.site_of(to))
+    };
+    let name = |end: Endpoint| site(end).map_or(run.place_name(end), |site| run.names.site(site));
+    let (sender, receiver) = (if trip.is_replication { run.place_name(from) } else { name(from) }, name(to));
     let role_of = |end: Endpoint| run.leader_word().filter(|_| run.leader().map(Endpoint::from) == Some(end));
     if !trip.is_replication {
         return match role_of(to) {
