@@ -178,7 +178,7 @@ pub(super) fn outage(run: &Run) -> Option<Status> {
         _ => "",
     };
     let details = [
-        affected_keys(run, &shards, state.condition),
+        affected_keys(run, &shards),
         rest.to_owned(),
         advice.to_owned(),
         new_leaders(run, &shards),
@@ -187,18 +187,28 @@ pub(super) fn outage(run: &Run) -> Option<Status> {
     Some(group.status(Tone::Failed, &problem, &reason, &details))
 }
 
-/// How many keys are in shards that are in this condition.
-fn affected_keys(run: &Run, shards: &Shards<'_>, condition: Condition) -> String {
-    let affected = shards.shards.iter().filter(|shard| run.shard_health.condition(shard.place) == condition);
-    let (count, all) = (affected.map(|shard| shard.keys as usize).sum::<usize>(), shards.map.owners.len());
-    let keys = texts::some_keys(units::grouped(count as f64), units::count(all as u64, texts::KEY));
-    match condition {
-        Condition::Unavailable => {
-            texts::keys_are_unavailable(keys, if count == 1 { texts::IS } else { texts::ARE })
-        }
-        _ if count == all => String::new(),
-        _ => texts::affects(keys),
+/// Counts the keys of all failing shards, by what their clients can't do.
+fn affected_keys(run: &Run, shards: &Shards<'_>) -> String {
+    let (all, mut parts) = (shards.map.owners.len(), Vec::new());
+    for fails in [[true, true], [false, true], [true, false], [false, false]] {
+        let is_affected = |one: &ShardHealth| one.condition >= Condition::Partial && one.state.fails == fails;
+        let Some(group) = Group::of(run, shards, &is_affected) else { continue };
+        let count: usize = group.shards.iter().map(|shard| shard.keys as usize).sum();
+        let (number, is) = (units::grouped(count as f64), if count == 1 { texts::IS } else { texts::ARE });
+        let keys = if parts.is_empty() {
+            texts::some_keys(number, units::count(all as u64, texts::KEY))
+        } else {
+            texts::more_keys(number)
+        };
+        parts.push(match fails {
+            [true, true] => texts::is_unavailable(keys, is),
+            _ if count == all => return String::new(),
+            [false, true] => texts::cant_be_written(keys),
+            [true, false] => texts::cant_be_read(keys),
+            [false, false] => texts::is_partly_available(keys, is),
+        });
     }
+    parts.join(texts::AND) + "."
 }
 
 fn awaits_promotion(run: &Run, shard: &LabelledShard<'_>) -> bool {

@@ -42,8 +42,11 @@ texts! {
 
     // The second line
     some_keys(count, all) = "{count} of {all}";
-    keys_are_unavailable(keys, is) = "{keys} {is} unavailable.";
-    affects(keys) = "This affects {keys}.";
+    more_keys(count) = "another {count}";
+    AND = ", and ";
+    cant_be_written(keys) = "{keys} can’t be written";
+    cant_be_read(keys) = "{keys} can’t be read";
+    is_partly_available(keys, is) = "{keys} {is} only partly available";
     meanwhile(fault) = "Meanwhile, {fault}.";
     READS_STILL_WORK = "Reads still work.";
     WRITES_STILL_WORK = "Writes still work.";
