@@ -58,10 +58,6 @@ impl Map<'_> {
                 }
             }
         }
-        let crossing: Vec<_> = drawn.extract_if(.., |link| self.is_partition_cross(link.a, link.b)).collect();
-        // The cable that has the keyboard's focus must stay.
-        let focused = crossing.iter().find(|link| self.state.link_stop == Some((link.a, link.b)));
-        drawn.extend(focused.or(crossing.first()));
         // Within a site card, a link is drawn only when it is cut.
         let homes = self
             .run
@@ -74,10 +70,16 @@ impl Map<'_> {
         );
         let fallback = |id: ClientId| self.run.link(self.other_node(id)?.into(), id.into());
         let fallbacks = self.run.frame.clients.iter().filter_map(|client| fallback(client.id));
+        // A client that is cut off keeps changing its fallback, so its own link carries the cross.
+        let fallbacks = fallbacks.filter(|link| !self.is_partition_cross(link.a, link.b));
         for link in fallbacks.filter(|link| self.is_drawn(link.b) && !self.is_with(link.a, link.b)) {
             // The cables lie on top, so that a click still cuts them.
             drawn.insert(0, link);
         }
+        let crossing: Vec<_> = drawn.extract_if(.., |link| self.is_partition_cross(link.a, link.b)).collect();
+        // The cable that has the keyboard's focus must stay.
+        let focused = crossing.iter().find(|link| self.state.link_stop == Some((link.a, link.b)));
+        drawn.extend(focused.or(crossing.first()));
         drawn.extend(self.run.cut_links().filter(|link| self.shows_world() && self.is_with(link.a, link.b)));
         drawn
     }
@@ -90,13 +92,14 @@ impl Map<'_> {
         self.run.side_of(first).filter(|side| alike.all(|one| self.run.side_of(*one) == Some(*side)))
     }
 
-    /// Whether a cable is one of those that the cross of a partition replaces.
+    /// Whether a cable or a client's link is one of those that the cross of a partition replaces.
     pub(crate) fn is_partition_cross(&self, a: Endpoint, b: Endpoint) -> bool {
         let side = |end| self.side_of_site(self.card_of(end)?);
-        self.is_cable(a, b)
+        let is_of_client = self.run.sides.clients.contains(&b) && self.shows_world();
+        (is_of_client || self.is_cable(a, b))
             && self.run.side_of(a) != self.run.side_of(b)
             && side(a).and(side(b)).is_some()
-            && self.has_many_cables()
+            && (is_of_client || self.has_many_cables())
             && self.run.viewpoint.is_none()
             && !self.state.is_still
     }

@@ -20,7 +20,8 @@ pub(super) fn lands(map: Map<'_>) -> PartitionRegions {
     let (run, layout) = (map.run, map.layout());
     let mut owners: Vec<(Option<u8>, Point)> = Vec::new();
     let owner = |one: Endpoint| (run.side_of(one), map.point_of(one));
-    let nodes = run.frame.nodes.iter().map(|node| Endpoint::from(node.id));
+    let nodes =
+        run.frame.nodes.iter().map(|node| Endpoint::from(node.id)).filter(|node| run.is_present(*node));
     if nodes.clone().all(|node| run.side_of(node).is_none()) {
         return PartitionRegions::default();
     }

@@ -182,8 +182,8 @@ impl Run {
             (code.update_shards)(self);
         }
         self.update_load();
-        self.sides = Partition::of(&self.frame);
         self.frame.links.retain(|link| !self.absent.contains(&link.a) && !self.absent.contains(&link.b));
+        self.sides = Partition::of(self);
         let (cluster, cast) = (self.session.cluster(), self.cast());
         self.versions.follow(cluster.history(), &cast);
         // The characters of a scene keep their colours.

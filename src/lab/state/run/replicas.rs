@@ -72,7 +72,13 @@ impl Run {
     /// The side of a partition that an endpoint is on. A client is on the side of the nodes that it reaches, and on none if it
     /// reaches several sides. Guided scenes don't tint the sides.
     pub(crate) fn side_of(&self, endpoint: Endpoint) -> Option<u8> {
+        if self.is_guided && !self.has_shops() {
+            return None;
+        }
         let node = match endpoint.kind() {
+            _ if !self.sides.clients.is_empty() => {
+                return Some(self.sides.clients.contains(&endpoint).into());
+            }
             EndpointKind::Node(node) => node,
             EndpointKind::Client(client) => {
                 let mut reached = self.frame.nodes.iter().map(|node| node.id).filter(|node| {
@@ -83,7 +89,7 @@ impl Run {
                 reached.all(|node| self.sides.of_node(node) == self.sides.of_node(first)).then_some(first)?
             }
         };
-        self.sides.of_node(node).filter(|_| !self.is_guided || self.has_shops()).map(|side| side % HUES)
+        self.sides.of_node(node).map(|side| side % HUES)
     }
 
     /// Whether clients send only the requests that the user or the script tells them to.

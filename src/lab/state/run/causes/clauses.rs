@@ -109,8 +109,8 @@ impl Run {
         }
     }
 
-    /// The endpoints are all nodes, or all clients.
-    fn endpoint_names(&self, endpoints: &[Endpoint]) -> String {
+    /// Names the nodes among these endpoints, or the clients if there are no nodes.
+    pub(super) fn endpoint_names(&self, endpoints: &[Endpoint]) -> String {
         match (nodes_of(endpoints), endpoints) {
             (nodes, _) if !nodes.is_empty() => self.place_names(&nodes),
             (_, [one]) => self.place_name(*one).to_owned(),

@@ -218,14 +218,12 @@ impl Run {
 
     /// One side of a partition, by its nodes if it has any.
     pub(crate) fn side_name(&self, group: &[Endpoint]) -> String {
-        let nodes: Vec<NodeId> = group.iter().filter_map(|end| end.node()).collect();
-        let sites = self.placed().whole_sites(group).unwrap_or_default();
-        match (group.first().filter(|_| nodes.is_empty()), &sites[..]) {
-            (Some(client), _) => self.place_name(*client).to_owned(),
-            (_, &[one, other]) if nodes.len() > 2 => {
-                texts::both(self.names.site(one), self.names.site(other))
-            }
-            _ => self.place_names(&nodes),
+        let mut present = group.to_vec();
+        present.retain(|end| self.is_present(*end));
+        let nodes = present.iter().filter(|end| end.node().is_some()).count();
+        match self.placed().whole_sites(&present).as_deref() {
+            Some(&[one, other]) if nodes > 2 => texts::both(self.names.site(one), self.names.site(other)),
+            _ => self.endpoint_names(if present.is_empty() { group } else { &present }),
         }
     }
 
