@@ -4,11 +4,12 @@
 
 use netsplit_scenario::metrics::meters::{DEADLINE, is_served};
 use netsplit_sim::history::{CallKind, Operation};
-use netsplit_sim::ids::{ClientId, EventId, Key, NodeId};
+use netsplit_sim::ids::{ClientId, Endpoint, EventId, Key, NodeId};
 use netsplit_sim::time::{Span, Time};
 
 use super::incident::{ChangeKind, Incident, STEADY};
 use crate::state::run::Run;
+use crate::state::run::causes::faults::Faults;
 use crate::state::run::large_cluster::longest_delay;
 
 /// Whose writes paused.
@@ -68,12 +69,14 @@ pub(super) fn find(run: &Run, incident: &Incident) -> Vec<Pause> {
                     continue;
                 };
                 let includes = |write: &Operation| map.owner_index(write.call.key()) == Some(index);
+                let (key, mut own) = (Key(first as u32), Vec::new());
                 writes.add_pauses(
-                    Scope::Shard(Key(first as u32)),
+                    Scope::Shard(key),
                     &includes,
                     &|node| shard.members.contains(&node),
-                    &mut pauses,
+                    &mut own,
                 );
+                pauses.extend(own.into_iter().filter(|pause| was_hit(run, key, &shard.members, pause)));
             }
         }
         None => writes.add_pauses(Scope::Cluster, &|_| true, &|_| true, &mut pauses),
@@ -91,6 +94,18 @@ pub(super) fn find(run: &Run, incident: &Incident) -> Vec<Pause> {
         pause.end.is_some() || !matches!(pause.scope, Scope::Client(id) if !run.is_present(id.into()))
     });
     pauses
+}
+
+/// Whether a fault affected a shard itself during a pause. Otherwise its clients were only held up at other nodes.
+fn was_hit(run: &Run, key: Key, members: &[NodeId], pause: &Pause) -> bool {
+    let end = pause.from + pause.length;
+    let periods = run.shard_timeline.periods(key, end);
+    let first = periods.partition_point(|period| period.from <= pause.from).saturating_sub(1);
+    let is_member = |[node, _]: [Endpoint; 2]| node.node().is_some_and(|node| members.contains(&node));
+    periods[first..].iter().any(|period| period.state.lost > 0 || period.state.fails[1])
+        || Faults::during(run, pause.from, end)
+            .pauses_and_degradations()
+            .any(|fault| fault.place.is_none_or(is_member))
 }
 
 impl Run {
