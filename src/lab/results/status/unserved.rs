@@ -134,8 +134,14 @@ fn with_cause(run: &Run, problem: &str, requests: &[OpId]) -> Option<Status> {
         });
     }
     let reason = as_clause(&run.clauses(&causes));
+    let names_clients = |cause: &Cause| match cause {
+        Cause::Unreachable { from, .. } => from[0].client().is_some(),
+        _ => matches!(cause, Cause::Stranded(_)),
+    };
     let text = match main.evidence {
         _ if causes.len() > CLAUSES + usize::from(has_rule(main)) => return None,
+        // It would count only the clients that were traced.
+        _ if requests.len() > TRACED && causes.iter().any(names_clients) => return None,
         Evidence::Nearby => texts::problem_while(problem, reason),
         _ if requests.len() > TRACED => texts::problem_while(problem, reason),
         Evidence::Own | Evidence::Place => texts::problem_because(problem, reason),
