@@ -1,6 +1,7 @@
 //! The headline, checked against what the clients see.
 
 pub(crate) mod offers;
+mod summaries;
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
