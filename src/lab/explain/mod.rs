@@ -1,5 +1,6 @@
 //! Why it happened.
 
+pub mod finding;
 pub mod follow;
 pub(crate) mod following;
 pub mod stepper;
@@ -7,6 +8,8 @@ mod stepping;
 pub mod story;
 pub mod watch;
 pub mod why;
+
+use netsplit_sim::time::Time;
 
 use crate::map::Map;
 use crate::map::MapState;
@@ -67,7 +70,7 @@ impl Explain {
 
     pub(crate) fn update_story(&mut self, workspace: &Workspace) {
         let repair = self.watch.next_repair(&workspace.runs[Side::A]);
-        self.story.update(workspace, &|run| self.watch.steps(run), repair);
+        self.story.update(workspace, &|run| self.watch.steps(run, Time::MAX), repair);
     }
 
     /// How far and how fast the run may play. The stepper's limits take the place of `usual`.

@@ -16,7 +16,7 @@ use netsplit_sim::time::{Span, Time};
 use netsplit_test_seeds::scaled;
 
 use crate::Lab;
-use crate::explain::why::bars::Look;
+use crate::explain::finding::bars::Look;
 use crate::explain::why::necessity::Necessity;
 use crate::map::health::tests::running;
 use crate::map::round_trip::tests::drag_tokyo;
@@ -245,8 +245,9 @@ fn assert_blame_survives_replay(lab: &mut Lab, subject: Subject, checked: &mut C
     let blamed: Vec<Time> = why.necessity.blamed().iter().map(|step| script[*step].at).collect();
     if let Subject::Shard(_) = subject {
         // Its faults come from the shard's state, so a fault that has been repaired isn't shown.
-        let active =
-            script.last().filter(|step| run.fault_of_step(step).is_some() && is_intervention(&step.action));
+        let active = script
+            .last()
+            .filter(|step| run.fault_end(script.len() - 1).is_some() && is_intervention(&step.action));
         assert_eq!(shown, active.map(|step| step.at).as_slice(), "{about}: {why:#?}");
         if active.is_some() {
             assert!(!happens_without(run, subject, script.len() - 1, now), "{about}: {why:#?}");
@@ -264,9 +265,8 @@ fn assert_blame_survives_replay(lab: &mut Lab, subject: Subject, checked: &mut C
             checked.blamed += 1;
         }
         Necessity::Anyway => {
-            let fault = script
-                .iter()
-                .position(|step| run.fault_of_step(step).is_some() && is_intervention(&step.action));
+            let fault = (0..script.len())
+                .find(|step| run.fault_end(*step).is_some() && is_intervention(&script[*step].action));
             assert!(
                 happens_without(run, subject, fault.expect("it has a fault"), until),
                 "{about}: {why:#?}"

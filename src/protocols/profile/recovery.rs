@@ -61,6 +61,8 @@ pub enum NoteRole {
     DroppedReplica,
     /// The node stored or delivered a hint.
     ChangedHints,
+    /// A read's coordinator repairs the stale replicas. If it is one of them, it needs no message for that.
+    RepairedAfterRead,
     /// A transaction's participant has voted, and can't learn the decision.
     InDoubt,
 }

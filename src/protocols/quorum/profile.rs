@@ -18,6 +18,7 @@ const RECOVERY: Recovery = Recovery {
     notes: &[
         (Note::HintStored.name(), NoteRole::ChangedHints),
         (Note::HintDelivered.name(), NoteRole::ChangedHints),
+        (Note::ReadRepaired.name(), NoteRole::RepairedAfterRead),
     ],
     ..Recovery::NONE
 };

@@ -17,7 +17,7 @@ const RECOVERY: Recovery = Recovery {
     notes: &[
         (Note::BecameCandidate.name(), NoteRole::BecameCandidate),
         (Note::BecameLeader.name(), NoteRole::TookOver),
-        (Note::LostMajority.name(), NoteRole::SteppedDown),
+        (Note::SteppedDown.name(), NoteRole::SteppedDown),
     ],
     election_timer: Some("Election"),
     silence: &["timeout"],

@@ -1,9 +1,9 @@
-//! The chart of an explanation. Its own step also has its sentences, the lost writes, and two logs that diverge.
+//! The chart of a finding. Its own step also has its sentences, the lost writes, and two logs that diverge.
 
-use netsplit_lab::explain::stepper::{Answer, LostWrites};
-use netsplit_lab::explain::why::bars::{Bar, Look};
-use netsplit_lab::explain::why::explanation::Explanation;
+use netsplit_lab::explain::finding::Finding;
+use netsplit_lab::explain::finding::bars::{Bar, Look};
 use netsplit_lab::explain::why::log_divergence::{Entry, LogDivergence};
+use netsplit_lab::explain::why::lost_writes::LostWrites;
 use netsplit_lab::state::run::Run;
 
 use super::texts;
@@ -13,26 +13,26 @@ use crate::state::widgets::prelude::*;
 use crate::state::widgets::tables::facts;
 
 /// `current` is the index of the stepper's step.
-pub(super) fn view(answer: &Answer, current: usize, run: &Run) -> Html {
-    let (Explanation { title, bars, says, terms, .. }, names) = (&answer.explanation, run.session.names());
-    let is_here = answer.stop == current;
-    let is_headline = is_here && answer.is_headline;
+pub(super) fn view(finding: &Finding, current: usize, run: &Run) -> Html {
+    let (Finding { title, bars, says, terms, .. }, names) = (finding, run.session.names());
+    let is_here = finding.answer == Some(current);
+    let is_headline = is_here && finding.is_headline;
     html! {
-        <div class={classes!("step-chart", (is_here && answer.logs.is_some()).then_some("with-logs"))}>
+        <div class={classes!("step-chart", (is_here && finding.logs.is_some()).then_some("with-logs"))}>
             if !is_headline { <h3>{ marked(title, names) }</h3> }
-            <ol class="why-chart">{ for bars.iter().zip(&answer.numbers).map(|(one, number)| bar(one, *number, run)) }</ol>
+            <ol class="why-chart">{ for bars.iter().map(|one| bar(one, finding.index_of(&one.step), run)) }</ol>
             <small>{ texts::NOT_TO_SCALE }</small>
             if is_here {
                 <p>if !is_headline { { marked(says, names) }{ " " } }{ terms }</p>
-                if let Some(lost) = &answer.lost { { lost_writes(lost) } }
-                if let Some(logs) = &answer.logs { { two_logs(logs, run) } }
+                if let Some(lost) = &finding.lost { { lost_writes(lost) } }
+                if let Some(logs) = &finding.logs { { two_logs(logs, run) } }
             }
         </div>
     }
 }
 
 /// The words are beside the bar, because a column is too narrow to have them inside it.
-fn bar(bar: &Bar, number: Option<usize>, run: &Run) -> Html {
+fn bar(bar: &Bar, index: Option<usize>, run: &Run) -> Html {
     let look = match bar.look {
         Look::Plain => "plain",
         Look::Fault => "fault",
@@ -44,9 +44,9 @@ fn bar(bar: &Bar, number: Option<usize>, run: &Run) -> Html {
     let [left, right] = bar.edges.map(|edge| 100.0 * edge);
     html! {
         <li data-bar={look}>
-            <span>{ bar.who.clone() }{ " " }{ marked(&bar.text, run.session.names()) }</span>
+            <span>{ marked(&bar.step.text, run.session.names()) }</span>
             <span class="lane">
-                <span ~style={style(&format!("margin-left:{left:.1}%;width:{:.1}%", right - left))}>if let Some(number) = number { <i class="number">{ number }</i> }</span>
+                <span ~style={style(&format!("margin-left:{left:.1}%;width:{:.1}%", right - left))}>if let Some(index) = index { <i class="number">{ index + 1 }</i> }</span>
             </span>
         </li>
     }

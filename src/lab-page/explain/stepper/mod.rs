@@ -4,8 +4,9 @@ mod answer;
 mod pause;
 mod texts;
 
+use netsplit_lab::explain::finding::Finding;
+use netsplit_lab::explain::finding::step::Detail;
 use netsplit_lab::explain::stepper::can_go_back;
-use netsplit_lab::explain::stepper::sequence::{Sequence, Stop};
 use netsplit_lab::state::page::emphasis::plain;
 use netsplit_lab::units::count;
 use web_sys::HtmlElement;
@@ -33,43 +34,43 @@ pub(crate) fn frame(lab: &Lab, handle: &Handle) -> Html {
 #[component]
 pub(crate) fn StepperContent(HandleProps { handle }: &HandleProps) -> Html {
     let list = use_node_ref();
-    let reason = handle.look(|lab, _| lab.step_reason());
     let lab = &*handle.read();
     let current = lab.explain.stepper.current();
     use_effect_with((list.clone(), current.map(|(_, index)| index)), |(list, _)| _ = show_current(list));
-    let Some((sequence, index)) = current else {
+    let Some((finding, index)) = current else {
         return html! { <>{ lazy::placeholder() }{ buttons(lab, handle) }</> };
     };
     let side = lab.explain.stepper.side().unwrap_or(Side::A);
-    let (stop, names) = (&sequence.stops[index], lab.run(side).session.names());
+    let (Detail { lead, reason, .. }, names) = (&finding.steps[index].detail, lab.run(side).session.names());
+    let reason = reason.replace(" ms", "\u{a0}ms");
     let is_long = |text: &str, most| plain(text).chars().count() > most;
     let class = classes!(
         "step-headline",
-        is_long(&stop.lead, SHORT_LEAD).then_some("long-lead"),
+        is_long(lead, SHORT_LEAD).then_some("long-lead"),
         is_long(&reason, SHORT_REASON).then_some("long-reason")
     );
-    let answers_here = sequence.answer.as_ref().is_some_and(|answer| answer.stop == index);
+    let answers_here = finding.answer == Some(index);
     // A class sees each step only when the lecturer gets there, and a chart would give the later ones away.
-    let listed = if lab.teach.present.is_on() { index + 1 } else { sequence.stops.len() };
-    let chart = match (sequence.pause_at(index), &sequence.answer) {
-        _ if listed < sequence.stops.len() && !answers_here => Html::default(),
+    let listed = if lab.teach.present.is_on() { index + 1 } else { finding.steps.len() };
+    let chart = match (finding.pause_at(index), finding.subject) {
+        _ if listed < finding.steps.len() && !answers_here => Html::default(),
         (Some(pause), _) if !answers_here => pause::view(pause, index + 1),
-        (_, Some(one)) => answer::view(one, index, lab.run(side)),
+        (_, Some(_)) => answer::view(finding, index, lab.run(side)),
         _ => Html::default(),
     };
     html! {
         <>
             <header>
                 <h2>{ for lab.is_comparing().then(|| status_texts::of_side(side.letter())) }{ texts::WHAT_HAPPENED }</h2>
-                if sequence.stops.len() > 1 && can_go_back(&lab.workspace) {
+                if finding.steps.len() > 1 && can_go_back(&lab.workspace) {
                     <button type="button" class="watch" data-control="watch" onclick={handle.press(|lab, _| lab.explain.stepper.replay(&mut lab.workspace))}>{ texts::REPLAY_SLOWLY }</button>
                 }
-                <span>{ texts::step_of(index + 1, sequence.last + 1) }</span>
+                <span>{ texts::step_of(index + 1, lab.explain.stepper.last() + 1) }</span>
             </header>
-            <p {class}><strong>{ marked(&stop.lead, names) }{ " " }</strong>{ marked(&reason, names) }</p>
+            <p {class}><strong>{ marked(lead, names) }{ " " }</strong>{ marked(&reason, names) }</p>
             <div class="step-body">
-                if let Some(earlier) = &sequence.earlier { <p class="earlier">{ earlier }</p> }
-                <ol class={classes!("step-list", (sequence.stops.len() >= LONG_LIST).then_some("long"))} ref={list}>{ for (0..listed).map(|row| step(lab, sequence, row, index, handle)) }</ol>
+                if let Some(earlier) = &finding.earlier { <p class="earlier">{ earlier }</p> }
+                <ol class={classes!("step-list", (finding.steps.len() >= LONG_LIST).then_some("long"))} ref={list}>{ for (0..listed).map(|row| step(lab, finding, row, index, handle)) }</ol>
                 { chart }
             </div>
             { buttons(lab, handle) }
@@ -92,16 +93,16 @@ fn show_current(list: &NodeRef) -> Option<()> {
 }
 
 /// The first of the folded steps is a button that unfolds them.
-fn step(lab: &Lab, sequence: &Sequence, index: usize, current: usize, handle: &Handle) -> Html {
-    let Stop { step, time, is_folded, .. } = &sequence.stops[index];
-    if *is_folded {
-        let folded = sequence.stops[index..].iter().take_while(|stop| stop.is_folded).count();
+fn step(lab: &Lab, finding: &Finding, index: usize, current: usize, handle: &Handle) -> Html {
+    let step = &finding.steps[index];
+    if step.detail.is_folded {
+        let folded = finding.steps[index..].iter().take_while(|one| one.detail.is_folded).count();
         let onclick = handle.press(|lab, _| {
             lab.explain.stepper.unfold();
             lab.workspace.out.push(netsplit_lab::Effect::Show("why"));
         });
         return html! {
-            if index == 0 || !sequence.stops[index - 1].is_folded {
+            if index == 0 || !finding.steps[index - 1].detail.is_folded {
                 <li><button type="button" class="folded" data-control="story-unfold" {onclick}>{ texts::show_more(count(folded as u64, texts::MORE_STEP)) }</button></li>
             }
         };
@@ -111,7 +112,7 @@ fn step(lab: &Lab, sequence: &Sequence, index: usize, current: usize, handle: &H
             <button type="button" data-story-step={step.number.to_string()} aria-current={(index == current).then_some("step")}
                 disabled={!can_go_back(&lab.workspace)} onclick={handle.press(move |lab, _| lab.explain.stepper.go_to(&mut lab.workspace, index))}>
                 <i class={classes!("number", step.is_fault.then_some("fault"))}>{ step.number }</i>{ " " }
-                { marked(&step.text, lab.run(Side::A).session.names()) }{ " " }<small>{ time.clone() }</small>
+                { marked(&step.text, lab.run(Side::A).session.names()) }{ " " }<small>{ step.detail.time.clone() }</small>
             </button>
         </li>
     }

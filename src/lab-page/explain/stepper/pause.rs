@@ -1,6 +1,6 @@
 //! The bar that shows where the time of a pause went.
 
-use netsplit_lab::explain::stepper::pause::{Part, PauseBar};
+use netsplit_lab::explain::finding::pause::{Part, PauseBar};
 
 use crate::state::widgets::dom::style;
 use crate::state::widgets::prelude::*;

@@ -1,8 +1,8 @@
 //! The steps of “What happened” as marks on the time bar, while the stepper is closed.
 
+use netsplit_lab::explain::finding::step::Step;
 use netsplit_lab::explain::stepper::Start;
 use netsplit_lab::explain::story::marks::positions;
-use netsplit_lab::explain::story::step::Step;
 use netsplit_lab::state::page::emphasis::plain;
 
 use crate::state::widgets::dom::style;

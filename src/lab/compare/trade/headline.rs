@@ -13,8 +13,8 @@ use crate::results::status::{Status, Tone, texts as status_texts};
 use crate::state::run::Run;
 use crate::state::run::account::Consequence;
 use crate::state::run::causes::Subject;
-use crate::state::run::causes::stale::StaleCause;
 use crate::state::run::side::Side;
+use crate::state::worker::tried::StaleCause;
 use crate::state::workspace::Workspace;
 use crate::units;
 
@@ -180,10 +180,9 @@ fn explanation(live: &Status) -> &str {
 
 /// The worst price with the cause that its trial has found, or else followed by `explanation`.
 fn price_with_cause(pair: Pair<'_>, prices: &[Measure], explanation: &str) -> String {
-    let stale_cause = pair.after.screen.stale_cause.and_then(|cause| match cause {
-        StaleCause::Cache => Some(texts::BECAUSE_OF_CACHE),
-        StaleCause::Lag => Some(texts::BECAUSE_OF_LAG),
-        StaleCause::Loss | StaleCause::Script => None,
+    let stale_cause = pair.after.screen.stale_cause.map(|cause| match cause {
+        StaleCause::Cache => texts::BECAUSE_OF_CACHE,
+        StaleCause::Lag => texts::BECAUSE_OF_LAG,
     });
     let are_races = pair.after.totals().raced == pair.after.totals().lost();
     let mut clause = pair.clause(prices[0]);

@@ -4,7 +4,7 @@ use netsplit_sim::ids::{Key, OpId};
 use netsplit_sim::time::Time;
 
 use super::{Start, Stepper};
-use crate::explain::why::explanation::GUARANTEES;
+use crate::explain::why::GUARANTEES;
 use crate::state::page::suffix::{LAST_STEP, STEP, Suffix, WHY};
 use crate::state::run::Run;
 use crate::state::run::causes::Subject;
@@ -18,9 +18,9 @@ impl Stepper {
         if let Some(subject) = open.subject {
             view.add(WHY, &name(open.side, subject));
         }
-        let number = match (&open.sequence, open.start) {
+        let number = match (&open.finding, open.start) {
             // A link without a step leaves the playhead at its moment too.
-            (Some(sequence), Start::Here) if sequence.stops[open.current].step.at != open.moment => return,
+            (Some(finding), Start::Here) if finding.steps[open.current].at != open.moment => return,
             (Some(_), _) => open.current + 1,
             (None, Start::Step(number) | Start::Near(_, number)) => number,
             (None, _) => return,
@@ -62,7 +62,8 @@ impl Stepper {
         );
         if let Some(open) = &mut self.open {
             (open.is_linked, open.came_from) = (true, open.end);
-            open.last = view.number_and_time(LAST_STEP).and_then(|(number, moment)| Some((moment?, number)));
+            open.slide_end =
+                view.number_and_time(LAST_STEP).and_then(|(number, moment)| Some((moment?, number)));
         }
     }
 }

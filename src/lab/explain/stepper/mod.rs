@@ -1,15 +1,10 @@
-//! The stepper: it pauses the run, and moves the playhead through the steps of an incident or of an explanation.
+//! The stepper: it pauses the run, and moves the playhead through the steps of a [finding](crate::explain::finding).
 //!
 //! Opening it only records what was asked for. The steps are built by code that loads with the tools, once the run is at their end.
 
-mod answer;
-mod focus;
 pub(crate) mod link;
-pub mod pause;
 mod picture;
-mod reasons;
 mod replay;
-pub mod sequence;
 #[cfg(test)]
 pub(crate) mod tests;
 mod texts;
@@ -19,16 +14,17 @@ mod votes;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::time::Time;
 
+use crate::explain::finding::Finding;
+use crate::explain::finding::step::Step;
 use crate::explain::why::{meaning, moment_of};
 use crate::state::page::effect::Effect;
+use crate::state::page::emphasis::plain;
 use crate::state::page::outbox::Tone;
 use crate::state::run::Run;
 use crate::state::run::causes::Subject;
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
-pub use answer::{Answer, LostWrites};
 use replay::Replay;
-use sequence::Sequence;
 
 /// Where the stepper opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,16 +57,19 @@ struct Open {
     /// The steps are those up to this moment.
     end: Time,
     /// The moment and the number of the step on which a slide ends.
-    last: Option<(Time, usize)>,
+    slide_end: Option<(Time, usize)>,
+    /// The index of the last step that Next reaches.
+    last: usize,
     /// Where the stepper has put the playhead.
     moment: Time,
     revision: u64,
     came_from: Time,
     was_playing: bool,
-    sequence: Option<Sequence>,
-    /// An index into the sequence.
+    finding: Option<Finding>,
+    /// An index into the finding's steps.
     current: usize,
     replay: Option<Replay>,
+    values: values::Cache,
 }
 
 /// False if a link locks the time.
@@ -83,6 +82,10 @@ fn seek(workspace: &mut Workspace, to: Time) {
         workspace.seek(Side::A, to);
         workspace.synchronize(Side::A);
     }
+}
+
+fn spoken(step: &Step) -> String {
+    plain(&format!("{} {}", step.detail.lead, step.detail.reason))
 }
 
 impl Stepper {
@@ -106,9 +109,9 @@ impl Stepper {
     }
 
     /// The steps, and the index of the current one. `None` until they have been built.
-    pub fn current(&self) -> Option<(&Sequence, usize)> {
+    pub fn current(&self) -> Option<(&Finding, usize)> {
         let open = self.open.as_ref()?;
-        Some((open.sequence.as_ref()?, open.current))
+        Some((open.finding.as_ref()?, open.current))
     }
 
     /// Explains a subject, with the steps up to the moment when it became known.
@@ -151,21 +154,23 @@ impl Stepper {
             is_linked: false,
             start,
             end,
-            last: None,
+            slide_end: None,
+            last: 0,
             moment: end,
             revision,
             came_from,
             was_playing,
-            sequence: None,
+            finding: None,
             current: 0,
             replay: None,
+            values: values::Cache::default(),
         });
         workspace.out.push(Effect::Show("why"));
     }
 
     /// The side and the subject, and whether a link has named it, if the steps can be built now.
     pub(crate) fn waiting(&self, workspace: &Workspace) -> Option<(Side, Option<Subject>, bool)> {
-        let open = self.open.as_ref().filter(|open| open.sequence.is_none())?;
+        let open = self.open.as_ref().filter(|open| open.finding.is_none())?;
         let is_there = |run: &Run| !run.session.is_replaying() && run.session.now() == open.end;
         (workspace.clock.is_at_rest() && workspace.runs.all().all(is_there)).then_some((
             open.side,
@@ -174,11 +179,11 @@ impl Stepper {
         ))
     }
 
-    pub(crate) fn begin(&mut self, workspace: &mut Workspace, mut sequence: Sequence) {
+    pub(crate) fn begin(&mut self, workspace: &mut Workspace, finding: Finding) {
         let Some(open) = &mut self.open else { return };
-        let answer = sequence.answer.as_ref().map(|answer| answer.stop);
+        let answer = finding.answer;
         let lacks_subject = open.is_linked && open.subject.is_some() && answer.is_none();
-        if sequence.stops.is_empty() || lacks_subject || open.start == Start::Here && answer.is_none() {
+        if finding.steps.is_empty() || lacks_subject || open.start == Start::Here && answer.is_none() {
             match open.start {
                 _ if !open.is_linked => workspace.out.notify(Tone::Plain, texts::NOTHING_TO_EXPLAIN),
                 Start::Near(moment, _) => open.came_from = moment,
@@ -186,20 +191,20 @@ impl Stepper {
             }
             return self.leave(workspace);
         }
-        let last =
-            open.last.map_or(sequence.stops.len() - 1, |(moment, number)| sequence.nearest(moment, number));
-        sequence.last = last;
-        open.subject = sequence.answer.as_ref().map(|answer| answer.subject);
+        let last = open
+            .slide_end
+            .map_or(finding.steps.len() - 1, |(moment, number)| finding.nearest(moment, number));
+        (open.last, open.subject) = (last, finding.subject);
         open.current = match open.start {
             _ if !can_go_back(workspace) => answer.unwrap_or(last),
             Start::First | Start::Replay => 0,
             Start::Answer | Start::Here => answer.unwrap_or(0),
             Start::Step(number) => number.saturating_sub(1).min(last),
-            Start::Near(moment, number) => sequence.nearest(moment, number),
+            Start::Near(moment, number) => finding.nearest(moment, number),
             Start::Last => last,
         };
         let (start, current) = (open.start, open.current);
-        open.sequence = Some(sequence);
+        open.finding = Some(finding);
         match start {
             Start::Here => self.reveal(current),
             Start::Replay => self.replay(workspace),
@@ -217,22 +222,22 @@ impl Stepper {
     fn show(&mut self, workspace: &mut Workspace, index: usize, moment: Option<Time>) {
         self.reveal(index);
         let Some(open) = self.open.as_mut().filter(|_| can_go_back(workspace)) else { return };
-        let Some(stop) = open.sequence.as_ref().and_then(|sequence| sequence.stops.get(index)) else {
+        let Some(step) = open.finding.as_ref().and_then(|finding| finding.steps.get(index)) else {
             return;
         };
-        let moment = moment.unwrap_or(stop.step.at);
+        let moment = moment.unwrap_or(step.at);
         workspace.clock.pause();
         seek(workspace, moment);
         (open.current, open.moment, open.replay) = (index, moment, None);
-        workspace.out.announce(stop.spoken());
+        workspace.out.announce(spoken(step));
     }
 
     /// Unfolds the list if it hides this step.
     fn reveal(&mut self, index: usize) {
         if self
             .current()
-            .and_then(|(sequence, _)| sequence.stops.get(index))
-            .is_some_and(|stop| stop.is_folded)
+            .and_then(|(finding, _)| finding.steps.get(index))
+            .is_some_and(|step| step.detail.is_folded)
         {
             self.unfold();
         }
@@ -240,17 +245,25 @@ impl Stepper {
 
     /// Whether there is a next or a previous step. While the steps are being built, there may be.
     pub fn can_move(&self, workspace: &Workspace, is_forward: bool) -> bool {
-        self.current().map_or(self.is_open(), |(sequence, index)| {
-            can_go_back(workspace) && sequence.neighbour(index, is_forward).is_some()
-        })
+        self.current()
+            .map_or(self.is_open(), |_| can_go_back(workspace) && self.neighbour(is_forward).is_some())
+    }
+
+    /// The index of the next or the previous step.
+    fn neighbour(&self, is_forward: bool) -> Option<usize> {
+        let (_, index) = self.current()?;
+        if is_forward { Some(index + 1).filter(|next| *next <= self.last()) } else { index.checked_sub(1) }
+    }
+
+    /// The index of the last step that Next reaches.
+    pub fn last(&self) -> usize {
+        self.open.as_ref().map_or(0, |open| open.last)
     }
 
     /// Goes to the next or the previous step. Returns false if there is none.
     pub fn go(&mut self, workspace: &mut Workspace, is_forward: bool) -> bool {
         let can_move = self.can_move(workspace, is_forward);
-        if let Some(index) =
-            self.current().and_then(|(sequence, index)| sequence.neighbour(index, is_forward))
-        {
+        if let Some(index) = self.neighbour(is_forward) {
             self.go_to(workspace, index);
         }
         can_move
@@ -258,8 +271,8 @@ impl Stepper {
 
     /// Shows the middle of a long list too.
     pub fn unfold(&mut self) {
-        let stops = self.open.iter_mut().flat_map(|open| &mut open.sequence).flat_map(|one| &mut one.stops);
-        stops.for_each(|stop| stop.is_folded = false);
+        let stops = self.open.iter_mut().flat_map(|open| &mut open.finding).flat_map(|one| &mut one.steps);
+        stops.for_each(|step| step.detail.is_folded = false);
     }
 
     /// Closes it, and returns to where the run was.

@@ -3,13 +3,13 @@
 
 use netsplit_content::faces::Mood;
 use netsplit_sim::frame::Status;
+use netsplit_sim::history::Operation;
 use netsplit_sim::ids::Endpoint;
 
-use super::sequence::Stop;
 use super::{Stepper, texts, values, votes};
 use crate::describe;
+use crate::explain::finding::step::{Fact, Step};
 use crate::explain::story::Story;
-use crate::explain::story::step::Kind;
 use crate::map::Map;
 use crate::map::health::{ReplicaState, Trouble, client_label};
 use crate::map::layout::detail::Detail;
@@ -24,16 +24,19 @@ const MOST_NUMBERS: usize = 5;
 impl Stepper {
     /// While it is closed, it draws the tally that slow motion holds.
     pub(crate) fn draw(&self, story: &Story, side: Side, map: Map<'_>, picture: &mut MapPicture) {
-        let Some((sequence, index)) = self.current().filter(|_| self.side() == Some(side)) else {
+        let Some((finding, index)) = self.current().filter(|_| self.side() == Some(side)) else {
             let held = story
                 .held_round(map.workspace)
                 .filter(|_| !self.is_open() && !picture.is_tiled && !map.run.is_watched);
             return held.into_iter().for_each(|round| votes::draw(map, round, picture));
         };
-        let current = &sequence.stops[index];
-        let shows_key = values::draw(map, sequence, index, picture);
-        if map.run.session.now() == current.step.at && !picture.is_tiled && !shows_key {
-            match &current.round {
+        let current = &finding.steps[index];
+        let shows_key = self
+            .open
+            .as_ref()
+            .is_some_and(|open| values::draw(map, &open.values, &finding.steps[index..], picture));
+        if map.run.session.now() == current.at && !picture.is_tiled && !shows_key {
+            match current.round() {
                 Some(round) => votes::draw(map, round, picture),
                 None => point_out(map, current, picture),
             }
@@ -46,8 +49,8 @@ impl Stepper {
         }
         // Beside a watched key's values, the numbers would look like values too.
         let mut places = Vec::new();
-        for stop in
-            sequence.stops[..=index].iter().rev().take(MOST_NUMBERS).filter(|_| map.run.values.is_none())
+        for step in
+            finding.steps[..=index].iter().rev().take(MOST_NUMBERS).filter(|_| map.run.values.is_none())
         {
             let is_shown = |place: &[Endpoint; 2]| {
                 place.iter().all(|end| {
@@ -55,7 +58,7 @@ impl Stepper {
                     map.is_drawn(*end) && !is_left_out && !(picture.hides_clients && end.client().is_some())
                 })
             };
-            let Some(place) = stop.place.filter(|place| is_shown(place) && !places.contains(place)) else {
+            let Some(place) = step.place.filter(|place| is_shown(place) && !places.contains(place)) else {
                 continue;
             };
             places.push(place);
@@ -65,21 +68,16 @@ impl Stepper {
                 on_node.unwrap_or(Point::new(beside.x - 8.0, beside.y + 8.0)),
                 on_node.is_none().then_some(beside),
             );
-            picture.steps.push(StepNumber {
-                beside,
-                at,
-                number: stop.step.number,
-                is_fault: stop.step.is_fault,
-            });
+            picture.steps.push(StepNumber { beside, at, number: step.number, is_fault: step.is_fault });
         }
     }
 }
 
 /// Makes the cards say what the step says.
-fn point_out(map: Map<'_>, stop: &Stop, picture: &mut MapPicture) {
-    let node = picture.nodes.iter_mut().find(|mark| Some(mark.node.into()) == stop.step.place);
-    match (stop.step.kind, node) {
-        (Kind::TimedOut(..), node) => {
+fn point_out(map: Map<'_>, step: &Step, picture: &mut MapPicture) {
+    let node = picture.nodes.iter_mut().find(|mark| Some(mark.node) == step.node());
+    match (&step.fact, node) {
+        (Fact::TimedOut(..), node) => {
             // It has already started its next timer.
             if let Some(mark) = node.filter(|mark| mark.shown.is_none()) {
                 mark.ring =
@@ -89,7 +87,8 @@ fn point_out(map: Map<'_>, stop: &Stop, picture: &mut MapPicture) {
             }
             votes::clear(picture);
         }
-        (Kind::Lost(_, writes), Some(mark)) if mark.shown.is_none() && mark.status == Status::Up => {
+        (Fact::Lost(all), Some(mark)) if mark.shown.is_none() && mark.status == Status::Up => {
+            let writes = all.iter().filter(|one| one.node == mark.node).count();
             (mark.state, mark.label, mark.ring) = (
                 Some(ReplicaState::Diverged(writes)),
                 if writes == 1 { texts::WRITE_LOST } else { texts::WRITES_LOST }.to_owned(),
@@ -98,7 +97,10 @@ fn point_out(map: Map<'_>, stop: &Stop, picture: &mut MapPicture) {
         }
         _ => {}
     }
-    let Some((request, trouble)) = stop.request.filter(|_| map.run.values.is_none()) else { return };
+    let (request, trouble) = (step.request().and_then(|op| map.run.operation(op)), step.detail.trouble);
+    let is_shown =
+        |one: &&Operation| map.run.values.is_none() && (trouble.is_some() || one.outcome.is_success());
+    let Some(request) = request.filter(is_shown) else { return };
     for mark in &mut picture.clients {
         if mark.client != request.client {
             picture.dimmed.push(mark.client.into());

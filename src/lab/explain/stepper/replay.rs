@@ -3,7 +3,7 @@
 
 use netsplit_sim::time::Time;
 
-use super::{Stepper, can_go_back};
+use super::{Stepper, can_go_back, spoken};
 use crate::state::playback::Limits;
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
@@ -37,15 +37,15 @@ impl Stepper {
     fn wait_at(&mut self, workspace: &mut Workspace, index: usize) {
         self.reveal(index);
         let Some(open) = &mut self.open else { return };
-        let Some(sequence) = &open.sequence else { return };
-        let (stop, next) = (&sequence.stops[index], sequence.neighbour(index, true));
-        (open.current, open.moment) = (index, stop.step.at);
+        let Some(finding) = &open.finding else { return };
+        let (step, next) = (&finding.steps[index], Some(index + 1).filter(|next| *next <= open.last));
+        (open.current, open.moment) = (index, step.at);
         open.replay = next.map(|next| Replay {
-            from: stop.step.at,
-            to: sequence.stops[next].step.at,
-            wait_ms: if stop.round.is_some() { TALLY_MS } else { WAIT_MS },
+            from: step.at,
+            to: finding.steps[next].at,
+            wait_ms: if step.round().is_some() { TALLY_MS } else { WAIT_MS },
         });
-        workspace.out.announce(stop.spoken());
+        workspace.out.announce(spoken(step));
         if next.is_none() {
             workspace.clock.pause();
         }
@@ -72,8 +72,7 @@ impl Stepper {
         let least_ms = if replay.from == replay.to { -TRAVEL_MS } else { 0.0 };
         replay.wait_ms -= real_ms;
         let has_arrived = replay.wait_ms <= least_ms && now == replay.to && !workspace.runs.is_replaying();
-        let next = open.sequence.as_ref().and_then(|sequence| sequence.neighbour(open.current, true));
-        if let Some(next) = next.filter(|_| has_arrived) {
+        if let Some(next) = self.neighbour(true).filter(|_| has_arrived) {
             self.wait_at(workspace, next);
         }
     }

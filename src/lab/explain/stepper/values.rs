@@ -9,9 +9,9 @@ use netsplit_sim::frame::Status;
 use netsplit_sim::history::{CallKind, Operation};
 use netsplit_sim::ids::{ClientId, OpId};
 
-use super::focus::Focus;
-use super::sequence::Sequence;
 use super::texts;
+use crate::explain::finding::focus::Focus;
+use crate::explain::finding::step::Step;
 use crate::explain::watch::arrows::arrows;
 use crate::explain::watch::spread::Spread;
 use crate::map::Map;
@@ -25,20 +25,20 @@ use crate::state::run::values::{Look, Loss, Values};
 /// Collecting a key's history reads the whole trace, which is too slow for every frame of a replay.
 pub(super) type Cache = RefCell<Option<Values>>;
 
-/// Replaces the picture if the step is about a key, and returns whether it did.
-pub(super) fn draw(map: Map<'_>, sequence: &Sequence, index: usize, picture: &mut MapPicture) -> bool {
-    let (run, stop) = (map.run, &sequence.stops[index]);
-    let Some(focus) = &stop.focus else { return false };
+/// Replaces the picture if the first of these steps is about a key, and returns whether it did.
+pub(super) fn draw(map: Map<'_>, cache: &Cache, steps: &[Step], picture: &mut MapPicture) -> bool {
+    let (run, step) = (map.run, &steps[0]);
+    let Some(focus) = &step.detail.focus else { return false };
     // A replay keeps the key on the map between two steps about it.
-    let next = sequence.stops.get(index + 1).filter(|next| next.focus.is_some()).unwrap_or(stop);
+    let next = steps.get(1).filter(|next| next.detail.focus.is_some()).unwrap_or(step);
     // The user's own requests for the watched key have their picture already, with quorums and logs.
     let is_watched = |watched: &Values| {
         run.is_watched && focus.drawn.iter().all(|op| watched.history.requests.contains(op))
     };
-    if !(stop.step.at..=next.step.at).contains(&run.session.now()) || map.values().is_some_and(is_watched) {
+    if !(step.at..=next.at).contains(&run.session.now()) || map.values().is_some_and(is_watched) {
         return false;
     }
-    let mut cache = sequence.values.borrow_mut();
+    let mut cache = cache.borrow_mut();
     cache.take_if(|known| {
         known.history.chosen != focus.requests || !known.history.continues(&run.session, focus.key)
     });
@@ -70,7 +70,11 @@ pub(super) fn draw(map: Map<'_>, sequence: &Sequence, index: usize, picture: &mu
             mark.badge.clone_from(label);
         }
     }
-    mark_clients(map, stop.request.and_then(|(request, trouble)| Some((request.client, trouble?))), picture);
+    mark_clients(
+        map,
+        step.request().and_then(|op| Some((run.operation(op)?.client, step.detail.trouble?))),
+        picture,
+    );
     draw_arrows(map, values, focus, picture);
     true
 }
@@ -96,15 +100,18 @@ fn mark_replica(map: Map<'_>, values: &Values, focus: &Focus, mark: &mut NodeMar
     let tile = run.tiles(values, &run.result_of(values, run.operation(op)?)).pop()?;
     let value = if map.detail() == Detail::Cards { &tile.text } else { texts::IT };
     let has_applied = values.history.write(op)?.applied_at(node).is_some();
-    let has_discarded =
-        || run.session.cluster().overwrites().iter().any(|one| (one.op, one.node) == (op, node));
+    // Another replica may have replaced the write with a third one, which the steps don't name.
+    let is_replaced_by = |by| {
+        copy.op == Some(by)
+            && run.session.cluster().overwrites().iter().any(|one| (one.op, one.node) == (op, node))
+    };
     let (label, look) = match (values.loss_of(op), copy.look()) {
         (_, Look::Newest) if copy.op == Some(op) => (texts::has(value), Look::Newest),
         _ if copy.op == Some(op) || copy.logged.is_some_and(|(logged, _)| logged == op) => return None,
         (Some(Loss::Discarded(lost)), _) if has_applied || lost.node == node => {
             (texts::lost(value), Look::Overwritten)
         }
-        (Some(Loss::Overwritten(_)), _) if has_discarded() => {
+        (Some(Loss::Overwritten(one)), _) if is_replaced_by(one.by) => {
             (texts::OVERWRITTEN.to_owned(), Look::Overwritten)
         }
         (Some(Loss::Discarded(_)), _) => (texts::never_had(value), Look::Plain),

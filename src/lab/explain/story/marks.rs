@@ -2,7 +2,7 @@
 
 use netsplit_sim::time::Time;
 
-use super::step::Step;
+use crate::explain::finding::step::Step;
 
 /// The distance between two marks, in percent of the bar. A whole election may be shorter than one mark.
 const APART: f64 = 5.0;

@@ -1,4 +1,4 @@
-//! “What happened”: the steps from a fault to the recovery, and the election on the map. The [stepper](crate::explain::stepper) shows them.
+//! “What happened”: the steps from a fault to the recovery, and the election on the map. They become part of a [finding](super::finding).
 //!
 //! Everything is derived from the run up to the playhead, so playing, scrubbing and opening a link tell the same story.
 
@@ -8,17 +8,19 @@ pub mod marks;
 mod obstacle;
 mod record;
 pub(super) mod slow_motion;
-pub mod step;
-pub(super) mod steps;
+mod steps;
 mod telling;
 #[cfg(test)]
 mod tests;
 mod texts;
 
 use std::ops::Range;
+use std::rc::Rc;
 
 use netsplit_sim::time::{Span, Time};
 
+use super::finding::lines::word;
+use super::finding::step::{Fact, Step, in_order};
 use crate::map::Map;
 use crate::map::picture::MapPicture;
 use crate::state::run::Run;
@@ -28,11 +30,12 @@ use crate::units::SPEEDS;
 use campaigns::{Outcome, Round};
 use record::Record;
 use slow_motion::SlowMotion;
-use step::Step;
 use telling::Told;
 
 /// Without an incident, the list has only this many of a link's latest changes.
 const MOST_CHANGES: usize = 5;
+/// The time bar marks only this many of the latest steps.
+const MOST_MARKS: usize = 16;
 /// Up to this speed, a viewer can follow the timers and the votes.
 const SLOW: Span = Span::from_ms(250);
 
@@ -81,14 +84,14 @@ impl Story {
         }
         let now = run.session.now();
         self.record.follow(run, Time::MAX);
-        self.slow_motion.follow(run, self.winning_round().is_some(), repair);
+        self.slow_motion.follow(run, self.record.winning_round.is_some(), repair);
         if self.derived.replace(run.account.snapshot) == Some(run.account.snapshot) {
             return;
         }
         if let Some(link) = self.link.as_mut().filter(|link| link.is_empty()) {
             *link = telling::changes(&workspace.runs, now);
         }
-        self.steps = self.derive(workspace, of_key, false);
+        self.steps = self.derive(workspace, of_key, MOST_MARKS);
     }
 
     /// Whether the steps are those of an incident. Otherwise they are a link's changes.
@@ -96,7 +99,7 @@ impl Story {
         workspace.runs[Side::A].incident().start().is_some() && !workspace.runs.is_comparing()
     }
 
-    /// Every step, including those of the incidents from `since` on. Their rounds are valid until the next update.
+    /// Every step, including those of the incidents from `since` on.
     pub(crate) fn all_steps(
         &mut self,
         workspace: &Workspace,
@@ -104,29 +107,28 @@ impl Story {
         since: Time,
     ) -> Vec<Step> {
         self.record.follow(&workspace.runs[Side::A], since);
-        self.derive(workspace, of_key, true)
+        self.derive(workspace, of_key, usize::MAX)
     }
 
-    fn derive(
-        &self,
-        workspace: &Workspace,
-        of_key: &dyn Fn(&Run) -> Vec<Step>,
-        is_unfolded: bool,
-    ) -> Vec<Step> {
+    fn derive(&self, workspace: &Workspace, of_key: &dyn Fn(&Run) -> Vec<Step>, most: usize) -> Vec<Step> {
         let run = &workspace.runs[Side::A];
-        if !Self::has_incident(workspace) {
+        let steps = if Self::has_incident(workspace) {
+            let mut steps = steps::list(run, &self.record, of_key(run));
+            // A watched key may have a last line of its own.
+            if steps.iter().all(|step| step.event.is_some()) {
+                let present =
+                    |text| Step::state(run.session.now(), Fact::Present(text, self.open_round(run)));
+                steps.extend(obstacle::find(run, &self.record).map(present));
+            }
+            steps
+        } else {
             let told = self.link.as_deref().unwrap_or_default();
-            let latest = (1..).zip(&told[told.len().saturating_sub(MOST_CHANGES)..]);
-            return latest.map(|(number, change)| change.step(number)).collect();
-        }
-        let obstacle = obstacle::find(run, &self.record);
-        let (of_key, mut present): (Vec<Step>, Vec<Step>) =
-            of_key(run).into_iter().partition(|step| step.event.is_some());
-        let mut steps = steps::list(run, &self.record, of_key, is_unfolded);
-        let number = steps.last().map_or(1, |last| last.number + 1);
-        steps.extend(
-            present.pop().or(obstacle.map(|text| Step::now(run, text))).map(|step| Step { number, ..step }),
-        );
+            told[told.len().saturating_sub(MOST_CHANGES)..].iter().map(Told::step).collect()
+        };
+        let (mut steps, played) = (in_order(steps), run.session.played_scenario());
+        // Describing a change takes long, so only the steps that are shown get their words.
+        steps.drain(..steps.len().saturating_sub(most));
+        steps.iter_mut().for_each(|step| word(run, &played, step));
         steps
     }
 
@@ -151,25 +153,16 @@ impl Story {
         telling::earlier(&told[..told.partition_point(|change| change.from < start)])
     }
 
-    pub(crate) fn round(&self, index: usize) -> &Round {
-        &self.record.rounds[index]
-    }
-
     /// The round of the leading candidate at the playhead.
-    pub(crate) fn open_round(&self, run: &Run) -> Option<Round> {
+    fn open_round(&self, run: &Run) -> Option<Rc<Round>> {
         let campaign = self.record.campaigns.of(election::leading_candidate(run)?.0)?;
-        Some(Round { outcome: Outcome::Open, campaigns: vec![campaign.clone()] })
-    }
-
-    fn winning_round(&self) -> Option<&Round> {
-        let round = self.record.rounds.last().filter(|round| round.outcome == Outcome::Won)?;
-        (Some(round.campaigns[0].node) == self.record.leader).then_some(round)
+        Some(Rc::new(Round { outcome: Outcome::Open, campaigns: vec![campaign.clone()] }))
     }
 
     /// The round that has just been won, while slow motion shows its tally.
     pub(crate) fn held_round(&self, workspace: &Workspace) -> Option<&Round> {
         let is_held = self.slow_motion.holds_tally() && workspace.clock.playing;
-        self.winning_round().filter(|_| is_held && self.slow_request(workspace).is_some())
+        self.record.winning_round.as_deref().filter(|_| is_held && self.slow_request(workspace).is_some())
     }
 
     /// The slow motion that an election or a repair asks for.

@@ -3,8 +3,9 @@
 use netsplit_sim::frame::Leaderless;
 
 use super::election::{leading_candidate, reached_voters};
-use super::record::{Happening, Record};
+use super::record::Record;
 use super::texts;
+use crate::explain::finding::step::Step;
 use crate::results::status::pause::shard_names;
 use crate::state::run::Run;
 use crate::state::run::account::pauses::{Pause, Scope};
@@ -50,7 +51,7 @@ fn still_paused(run: &Run) -> Option<String> {
 
 fn without_takeover(run: &Run, record: &Record) -> Option<String> {
     let (leader, role) = run.leader().zip(run.leader_word())?;
-    if record.entries.iter().any(|entry| matches!(entry.happening, Happening::TookOver(_))) {
+    if record.steps.iter().any(Step::is_takeover) {
         return None;
     }
     let mut campaigns = run.frame.nodes.iter().filter_map(|node| record.campaigns.of(node.id));

@@ -1,37 +1,19 @@
 //! Follows the trace from the start of a story, and collects the events of the recovery.
 
+use std::rc::Rc;
+
 use netsplit_protocols::profile::recovery::{Mechanism, MessageRole, NoteRole};
 use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::ids::{Endpoint, EventId, NodeId, OpId};
-use netsplit_sim::time::{Span, Time};
+use netsplit_sim::time::Time;
 use netsplit_sim::trace::{DropCause, Event, EventKind};
 
 use super::campaigns::{Campaigns, Outcome, Round};
+use crate::explain::finding::step::{Fact, Step};
 use crate::state::run::Run;
 
 /// The most events that are searched for a leader's last message.
 const LOOK_BACK: usize = 20_000;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Happening {
-    /// The node's first timeout since it last heard from this leader, and the length of that silence. It has no length
-    /// if the node hasn't heard from the leader since it took over.
-    TimedOut(NodeId, Option<Span>),
-    /// With the index of its round, if it was elected.
-    TookOver(Option<usize>),
-    /// The round with this index has ended without a winner.
-    FailedRound(usize),
-    /// The first write that it had missed has arrived.
-    CatchesUp(Mechanism),
-    Noted(NoteRole),
-}
-
-#[derive(Clone, Copy)]
-pub(super) struct Entry {
-    pub(super) event: EventId,
-    pub(super) node: NodeId,
-    pub(super) happening: Happening,
-}
 
 #[derive(Default)]
 pub(super) struct Record {
@@ -41,9 +23,11 @@ pub(super) struct Record {
     pub(super) leader: Option<NodeId>,
     /// The takeover of that leader, if it is part of the story.
     took_over: Time,
-    pub(super) entries: Vec<Entry>,
+    /// One for each event, before repeats are grouped.
+    pub(super) steps: Vec<Step>,
     pub(super) campaigns: Campaigns,
-    pub(super) rounds: Vec<Round>,
+    /// The round of that leader, unless a later round has ended.
+    pub(super) winning_round: Option<Rc<Round>>,
     timed_out: Nodes,
     /// Whether a candidate has lost a round since the last change or takeover. A minority loses rounds forever.
     has_lost_round: bool,
@@ -73,8 +57,8 @@ impl Record {
                 self.add_failed_round(run, id, event);
                 self.campaigns.add(run, id, event);
             }
-            if let Some((node, happening)) = self.read(run, id, event) {
-                self.entries.push(Entry { event: id, node, happening });
+            if let Some((node, fact)) = self.read(run, id, event) {
+                self.steps.push(Step::new(run, id, fact).on(node));
             }
         }
         self.seen = trace.len();
@@ -92,18 +76,14 @@ impl Record {
         {
             return None;
         }
-        let happening = Happening::FailedRound(self.keep(round));
-        self.entries.push(Entry { event: id, node, happening });
+        // The timeout that reveals a split vote may be any node's.
+        let place = (round.outcome != Outcome::Split).then_some([node.into(); 2]);
+        self.steps.push(Step { place, ..Step::new(run, id, Fact::FailedRound(Rc::new(round))) });
+        self.winning_round = None;
         Some(())
     }
 
-    /// Returns the round's index.
-    fn keep(&mut self, round: Round) -> usize {
-        self.rounds.push(round);
-        self.rounds.len() - 1
-    }
-
-    fn read(&mut self, run: &Run, id: EventId, event: &Event) -> Option<(NodeId, Happening)> {
+    fn read(&mut self, run: &Run, id: EventId, event: &Event) -> Option<(NodeId, Fact)> {
         match event.kind {
             EventKind::TimerFired { node, label } if run.roles.election_timer == Some(label.into()) => {
                 self.time_out(run, node, id)
@@ -117,10 +97,11 @@ impl Record {
                     // A thinned trace has no messages to count.
                     let round =
                         self.campaigns.finish(node).filter(|one| !is_forced && one.campaigns[0].votes() > 1);
-                    Some((node, Happening::TookOver(round.map(|round| self.keep(round)))))
+                    self.winning_round = round.map(Rc::new);
+                    Some((node, Fact::TookOver(self.winning_round.clone())))
                 }
-                NoteRole::BecameCandidate => None,
-                role => Some((node, Happening::Noted(role))),
+                NoteRole::BecameCandidate | NoteRole::RepairedAfterRead => None,
+                role => Some((node, Fact::Noted(role, Vec::new()))),
             },
             EventKind::Dropped { from, to, why: DropCause::Cut | DropCause::NodeDown, .. } => {
                 let missed = self.missed.get_mut(to.node()?.index())?;
@@ -128,13 +109,13 @@ impl Record {
                 None
             }
             EventKind::Visible { node, op, .. } => {
-                Some((node, Happening::CatchesUp(self.repair(run, event, node, op)?)))
+                Some((node, Fact::CaughtUp(self.repair(run, event, node, op)?, None)))
             }
             _ => None,
         }
     }
 
-    fn time_out(&mut self, run: &Run, node: NodeId, id: EventId) -> Option<(NodeId, Happening)> {
+    fn time_out(&mut self, run: &Run, node: NodeId, id: EventId) -> Option<(NodeId, Fact)> {
         let leader = self.leader.filter(|leader| *leader != node && !self.timed_out.contains(node))?;
         let heard = last_heard(run, node, leader, id.index());
         let silence =
@@ -147,7 +128,7 @@ impl Record {
             return None;
         }
         self.timed_out.insert(node);
-        Some((node, Happening::TimedOut(leader, silence)))
+        Some((node, Fact::TimedOut(leader, silence)))
     }
 
     /// The mechanism by which a node got a write, if a fault had kept that write from it.

@@ -4,8 +4,8 @@ use netsplit_sim::ids::EventId;
 use netsplit_sim::time::Time;
 use netsplit_texts::capitalised;
 
-use super::step::Step;
 use super::texts;
+use crate::explain::finding::step::{Fact, Step};
 use crate::state::run::changes::Change;
 use crate::state::run::side::Side;
 use crate::state::workspace::runs::Runs;
@@ -57,7 +57,7 @@ pub(super) fn earlier(changes: &[Told]) -> Option<String> {
 }
 
 impl Told {
-    pub(super) fn step(&self, number: usize) -> Step {
-        Step { number, at: self.from, event: self.event, text: capitalised(&self.text), ..Step::default() }
+    pub(super) fn step(&self) -> Step {
+        Step { event: self.event, ..Step::state(self.from, Fact::Told(capitalised(&self.text))) }
     }
 }

@@ -1,50 +1,6 @@
-//! The texts of “What happened”. Steps and captions have the markup of [`crate::state::page::emphasis`].
+//! The texts of an incident's present state. They have the markup of [`crate::state::page::emphasis`].
 
 use netsplit_texts::texts;
-
-// Steps. Each fits on one line of a phone.
-texts! {
-    the_leader(node, role) = "{node}, the {role},";
-    CRASHED = "«crashed»";
-    LOST_ITS_DISK = "«lost its disk»";
-    WAS_PAUSED = "was «paused»";
-    WAS_CUT_OFF = "was «cut off»";
-    RESTARTED = "«restarted»";
-    were_separated(one, other) = "A «partition» separated {one} from {other}";
-    was_split(parts) = "The network «split into {parts} parts»";
-    HEALED = "The network «healed»";
-    timed_out(node) = "{node} «timed out»";
-    timed_out_after(node, time) = "{node} «timed out» after {time} of silence";
-    AN_ELECTION = "an election";
-    won(node, term, votes, voters) = "{node} «won {term}» with {votes} of {voters} votes";
-    lost_pre_vote(node) = "{node} «lost the pre-vote»";
-    lost_election(node) = "{node} «lost the election»";
-    split_vote(nodes) = "{nodes} «split the vote»";
-    became(node, role) = "{node} «became the {role}»";
-    took_over_shard(node, shard) = "{node} «took over» {shard}";
-    stepped_down(node) = "{node} «stepped down»";
-    became_head(node) = "{node} «became the head» of the chain";
-    DROPPED_REPLICA = "The controller «removed a replica»";
-    in_doubt(node) = "{node} voted yes, and had to wait «in doubt»";
-    keeps_hints(node) = "{node} began to «store hints»";
-    catches_up(node, mechanism) = "{node} got updates via «{mechanism}»";
-    RESUMED = "«Writes resumed»";
-    client_resumed(clients) = "«Writes resumed» for {clients}";
-    shard_resumed(shards) = "«Writes resumed» on {shards}";
-    switched(client, old, new) = "{client} «switched» from {old} to {new}";
-    switched_nodes(clients) = "{clients} «switched» to other nodes";
-    LOST_ONE = "«1 acknowledged write was lost»";
-    lost(count) = "«{count} acknowledged writes were lost»";
-    A_SHARD = "a shard";
-    CLIENT = "client";
-    PRIMARYS_LOG = "the primary’s log";
-    LEADERS_LOG = "the leader’s log";
-    SNAPSHOT = "a snapshot";
-    READ_REPAIR = "read repair";
-    HINTED_HANDOFF = "hinted handoff";
-    ANTI_ENTROPY = "anti-entropy";
-    MERGE = "a merge";
-}
 
 // The last step.
 texts! {

@@ -5,14 +5,14 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::ids::Endpoint;
 
-use super::finding::is_write;
 use super::marks::{Mark, Repair};
+use super::news::is_write;
 use super::spread::{Spread, Stage, Transfer};
 use super::{
     route::{self, is_own},
     texts,
 };
-use crate::explain::story::steps::mechanism_name;
+use crate::explain::finding::lines::mechanism_name;
 use crate::map::Map;
 use crate::map::layout::routes::in_lane;
 use crate::map::picture::values::{ArrowKind, ValueArrow};

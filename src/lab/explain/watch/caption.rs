@@ -7,14 +7,16 @@ use netsplit_sim::setup::Home;
 use netsplit_sim::time::Time;
 
 use super::close_call::CloseCall;
-use super::finding::{Finding, finding, is_write, latest, old_replicas, read_overlaps_write, requests};
+use super::news::{News, is_write, latest, news, old_replicas, read_overlaps_write};
 use super::{quorums, route, texts, values};
-use crate::design::setup::headline::{listed, note};
+use crate::design::setup::headline::note;
+use crate::explain::finding::lines::whose;
 use crate::explain::watch::strip::handovers;
 use crate::results::status::{Status, Tone, can_heal};
 use crate::state::examples;
 use crate::state::run::Run;
 use crate::state::run::causes::Subject;
+use crate::state::run::causes::stale::Miss;
 use crate::state::run::causes::unserved::is_unserved;
 use crate::state::run::time_scale::milliseconds;
 use crate::state::run::values::copies::{Held, KeyCopy};
@@ -26,15 +28,15 @@ pub(crate) fn caption(run: &Run) -> Option<Status> {
     if is_untouched_example(run) {
         return Some(Status { text: note(run).to_owned(), ..Status::default() });
     }
-    let (tone, text, why) = match finding(run, words.values) {
+    let (tone, text, why) = match news(run, words.values) {
         None if words.values.history.key == Key::QUIET => (Tone::Plain, texts::START_QUIET.to_owned(), None),
         None => (Tone::Plain, texts::start(words.values.history.key), None),
-        Some(Finding::Pending(op)) => {
+        Some(News::Pending(op)) => {
             let request = run.operation(op)?;
             let why = is_unserved(request, run.session.now()).then_some(Subject::Unserved(op));
             (Tone::Plain, texts::in_progress(words.client(request), kind(request)), why)
         }
-        Some(Finding::Failed(op)) => {
+        Some(News::Failed(op)) => {
             let request = run.operation(op)?;
             (
                 Tone::Failed,
@@ -42,7 +44,7 @@ pub(crate) fn caption(run: &Run) -> Option<Status> {
                 is_unserved(request, run.session.now()).then_some(Subject::Unserved(op)),
             )
         }
-        Some(Finding::Lost(Loss::Overwritten(one))) => {
+        Some(News::Lost(Loss::Overwritten(one))) => {
             let (lost, kept) = (run.operation(one.op)?, run.operation(one.by)?);
             let text = texts::overwritten(
                 words.client(lost),
@@ -52,7 +54,7 @@ pub(crate) fn caption(run: &Run) -> Option<Status> {
             );
             (Tone::Lost, text, Some(Subject::OverwrittenWrite(one.op)))
         }
-        Some(Finding::Lost(Loss::Discarded(one))) => {
+        Some(News::Lost(Loss::Discarded(one))) => {
             let lost = run.operation(one.op)?;
             (
                 Tone::Lost,
@@ -60,23 +62,23 @@ pub(crate) fn caption(run: &Run) -> Option<Status> {
                 Some(Subject::LostWrite(one.op)),
             )
         }
-        Some(Finding::StaleRead(op)) => {
+        Some(News::StaleRead(op)) => {
             (Tone::Stale, words.stale_read(run.operation(op)?), Some(Subject::StaleRead(op)))
         }
-        Some(Finding::Siblings(_)) => {
+        Some(News::Siblings(_)) => {
             let copy = words.values.copies.iter().find(|copy| copy.has_siblings())?;
             (Tone::Lost, texts::siblings(words.list(&copy.held)), None)
         }
-        Some(Finding::Conflict) => (Tone::Lost, words.conflict()?, None),
-        Some(Finding::Read(op)) => (Tone::Plain, words.read(run.operation(op)?), None),
-        Some(Finding::Survived(op)) => {
+        Some(News::Conflict) => (Tone::Lost, words.conflict()?, None),
+        Some(News::Read(op)) => (Tone::Plain, words.read(run.operation(op)?), None),
+        Some(News::Survived(op)) => {
             let crashed = CloseCall::of(run, words.values, run.operation(op)?)?.node;
-            (Tone::Plain, texts::survived_in_flight(words.whose(op)?, words.node(crashed)), None)
+            (Tone::Plain, texts::survived_in_flight(whose(run, op)?, words.node(crashed)), None)
         }
-        Some(Finding::Written(op)) if let Some((tone, text)) = words.after_takeover(op) => {
+        Some(News::Written(op)) if let Some((tone, text)) = words.after_takeover(op) => {
             (tone, text, (tone == Tone::Lost).then_some(Subject::LostWrite(op)))
         }
-        Some(Finding::Written(op)) => (Tone::Plain, words.written(run.operation(op)?), None),
+        Some(News::Written(op)) => (Tone::Plain, words.written(run.operation(op)?), None),
     };
     Some(Status { text: text.trim_end().to_owned(), tone, why, ..Status::default() })
 }
@@ -112,12 +114,8 @@ impl Words<'_> {
     }
 
     pub(super) fn list(&self, held: &[Held]) -> String {
-        let name = |held: &Held| held.value.map(|_| self.run.value_text(self.values, held.value));
-        match &held.iter().filter_map(name).collect::<Vec<_>>()[..] {
-            [] => texts::NO_VALUE.to_owned(),
-            few if few.len() <= 3 => listed(few),
-            many => texts::many_values(many.len()),
-        }
+        let values: Vec<_> = held.iter().filter_map(|held| held.value).collect();
+        self.run.value_names(self.values.history.key, &values)
     }
 
     pub(super) fn result(&self, request: &Operation) -> String {
@@ -174,9 +172,9 @@ impl Words<'_> {
             return None;
         }
         Some(if run.session.cluster().has_logged(leader, op) {
-            (Tone::Plain, texts::survived_takeover(self.node(leader), self.whose(op)?))
+            (Tone::Plain, texts::survived_takeover(self.node(leader), whose(run, op)?))
         } else {
-            (Tone::Lost, texts::missing_after_takeover(self.node(leader), self.whose(op)?))
+            (Tone::Lost, texts::missing_after_takeover(self.node(leader), whose(run, op)?))
         })
     }
 
@@ -259,12 +257,9 @@ impl Words<'_> {
     fn stale_read(&self, read: &Operation) -> String {
         let (run, client, value) = (self.run, self.client(read), self.result(read));
         if read.is_from_cache() {
-            return texts::stale_cache(client, value);
+            return texts::stale_cache(client, value, run.describe_miss(&Miss::Cached));
         }
-        let is_missed = |write: &&Operation| {
-            is_write(write) && write.returned_event < read.invoked_event && write.version > read.version
-        };
-        let missed = requests(run, self.values).rfind(is_missed);
+        let missed = run.missed_writes(read, usize::MAX).last();
         let start = match missed {
             Some(write) if write.client == read.client => {
                 texts::wrote_then_read(client, self.result(write), value)
@@ -274,14 +269,9 @@ impl Words<'_> {
         };
         let sets = quorums::sets(run, self.values);
         let is_apart = sets.iter().all(|set| !set.is_empty()) && quorums::overlap(&sets).is_empty();
-        let lacked = |node: &NodeId| {
-            let applied = missed.and_then(|write| self.values.history.write(write.id)?.applied_at(*node));
-            sets[1].len() <= 1 && applied.is_none_or(|applied| applied > read.invoked_event)
-        };
-        let rest = match route::server(run, read).filter(lacked) {
+        let rest = match missed.and_then(|write| run.miss(write, read)) {
             _ if is_apart && missed == latest(run, self.values)[0] => texts::NO_OVERLAP.to_owned(),
-            Some(server) => texts::served_too_early(self.node(server)),
-            None => String::new(),
+            miss => miss.map(|miss| run.describe_miss(&miss)).unwrap_or_default(),
         };
         format!("{start} {rest}")
     }

@@ -35,6 +35,8 @@ pub(super) enum Change {
     /// The write that the node now keeps for another replica, if any.
     Hint(Option<(OpId, NodeId)>),
     Repaired(Repair),
+    /// A read's coordinator has replaced its own values with these.
+    RepairedItself(Vec<Held>),
 }
 
 #[derive(Clone, Debug)]
@@ -52,6 +54,8 @@ pub(super) struct Marks {
     seen: usize,
     /// The delivery in the latest step, if its message can repair a copy.
     handler: Option<(EventId, Event)>,
+    /// The node that started a read repair in the latest step.
+    coordinator: Option<NodeId>,
 }
 
 impl Marks {
@@ -71,7 +75,7 @@ impl Marks {
     /// Reads the events of one step of the replay. Returns whether a message may have repaired a copy.
     pub(super) fn follow(&mut self, run: &Run, cluster: &Cluster, key: Key) -> bool {
         let events = cluster.trace().numbered(std::mem::replace(&mut self.seen, cluster.trace().len()));
-        self.handler = None;
+        (self.handler, self.coordinator) = (None, None);
         for (id, event) in events {
             match event.kind {
                 EventKind::Delivered { label, .. } if run.roles.mechanism(label).is_some() => {
@@ -80,10 +84,15 @@ impl Marks {
                 EventKind::Noted { node, note } if run.roles.note(note) == Some(NoteRole::ChangedHints) => {
                     self.look_for_hint(cluster, node, key);
                 }
+                EventKind::Noted { node, note }
+                    if run.roles.note(note) == Some(NoteRole::RepairedAfterRead) =>
+                {
+                    self.coordinator = Some(node);
+                }
                 _ => {}
             }
         }
-        self.handler.is_some()
+        self.handler.is_some() || self.coordinator.is_some()
     }
 
     fn look_for_hint(&mut self, cluster: &Cluster, node: NodeId, key: Key) {
@@ -143,13 +152,16 @@ impl Marks {
         tracks: &[Track],
         own: &Track,
     ) -> Option<()> {
+        let [.., (_, before), (_, after)] = &own.changes[..] else { return None };
+        if let Some(node) = self.coordinator.filter(|node| own.owner == (*node).into()) {
+            self.add(cluster, node, Change::RepairedItself(after.clone()));
+        }
         let (_, event) = self.handler?;
         let EventKind::Delivered { message, from, to, label } = event.kind else { return None };
         let (mechanism, sent) = (
             run.roles.mechanism(label).filter(|_| to == own.owner)?,
             cluster.trace().get(event.cause.index())?.at,
         );
-        let [.., (_, before), (_, after)] = &own.changes[..] else { return None };
         let (from, node) = (from.node()?, to.node()?);
         // The same messages also spread a write when nothing has failed.
         let written = cluster.history().operations[history.writes.last()?.op.index()].invoked;

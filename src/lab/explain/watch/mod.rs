@@ -7,10 +7,10 @@ pub(crate) mod arrows;
 mod caption;
 mod cards;
 mod close_call;
-mod finding;
 mod logs;
 mod marks;
 pub mod merge;
+mod news;
 mod offer;
 mod pace;
 mod quorums;
@@ -29,8 +29,8 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Key};
 
 pub(crate) use self::caption::caption;
-use self::finding::{Finding, finding, latest};
 use self::logs::Logs;
+use self::news::{News, latest, news};
 use self::offer::Offers;
 use self::pace::Pace;
 pub use self::quorums::legend as quorum_legend;
@@ -54,7 +54,7 @@ pub struct Watch {
     tape: Option<Box<Tape>>,
     logs: Logs,
     offers: Box<Offers>,
-    announced: Option<Finding>,
+    announced: Option<News>,
 }
 
 /// `None` unless the user is watching a key.
@@ -119,8 +119,8 @@ impl Watch {
         else {
             return;
         };
-        let found = finding(run, values);
-        if let Some(last) = finding::requests(run, values).next_back()
+        let found = news(run, values);
+        if let Some(last) = news::requests(run, values).next_back()
             && std::mem::replace(&mut self.announced, found) != found
         {
             let outcome = || describe::outcome(last, run.session.cluster().history(), &run.map_names());

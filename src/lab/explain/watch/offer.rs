@@ -13,7 +13,7 @@ use netsplit_sim::time::{Span, Time};
 
 use super::caption::{Words, is_untouched_example, latency};
 use super::close_call::CloseCall;
-use super::finding::{Finding, finding, has_old_copy};
+use super::news::{News, has_old_copy, news};
 use super::pace::Pace;
 use super::replay::Replayed;
 use super::{Watch, texts, values};
@@ -42,8 +42,8 @@ struct Offer {
 
 #[derive(Default)]
 pub(super) struct Offers {
-    /// The last search, with its finding and the run's edit revision.
-    searched: Option<((Finding, u64), Option<Offer>)>,
+    /// The last search, with its news and the run's edit revision.
+    searched: Option<((News, u64), Option<Offer>)>,
     /// The price of the accepted offer. It stays until the run has another edit revision.
     accepted: Option<(u64, String)>,
 }
@@ -59,7 +59,7 @@ impl Offers {
 }
 
 impl Watch {
-    /// Searches again if the finding or the run has changed. That takes a replay, so don't call it during a drag.
+    /// Searches again if the news or the run has changed. That takes a replay, so don't call it during a drag.
     pub(crate) fn find_offer(&mut self, workspace: &Workspace) {
         let run = &workspace.runs[Side::A];
         let is_free =
@@ -67,11 +67,11 @@ impl Watch {
         let values = values(run).filter(|_| {
             is_free && !workspace.clock.rebuilding && !run.has_shops() && !is_untouched_example(run)
         });
-        let found = values.and_then(|values| Some((Words { run, values }, finding(run, values)?)));
-        let Some((words, finding)) = found else { return self.offers.invalidate() };
-        let question = (finding, run.session.changes().revision());
+        let found = values.and_then(|values| Some((Words { run, values }, news(run, values)?)));
+        let Some((words, news)) = found else { return self.offers.invalidate() };
+        let question = (news, run.session.changes().revision());
         if self.offers.searched.as_ref().is_none_or(|(asked, _)| *asked != question) {
-            self.offers.searched = Some((question, search(&words, finding)));
+            self.offers.searched = Some((question, search(&words, news)));
         }
     }
 
@@ -112,25 +112,23 @@ impl Watch {
     }
 }
 
-fn search(words: &Words<'_>, finding: Finding) -> Option<Offer> {
+fn search(words: &Words<'_>, news: News) -> Option<Offer> {
     let Words { run, values } = *words;
-    let (aim, op) = match finding {
-        Finding::StaleRead(op) => (Aim::FreshRead, op),
-        Finding::Lost(loss) => (Aim::KeptWrite, loss.op()),
-        Finding::Read(op) if has_old_copy(run) => (Aim::StaleRead, op),
-        Finding::Siblings(op) => (Aim::OverwrittenWrite, op),
-        Finding::Survived(op) => return lose_in_flight(words, op),
+    let (aim, op) = match news {
+        News::StaleRead(op) => (Aim::FreshRead, op),
+        News::Lost(loss) => (Aim::KeptWrite, loss.op()),
+        News::Read(op) if has_old_copy(run) => (Aim::StaleRead, op),
+        News::Siblings(op) => (Aim::OverwrittenWrite, op),
+        News::Survived(op) => return lose_in_flight(words, op),
         _ => return None,
     };
     let (request, number) = (run.operation(op)?, values.history.requests.binary_search(&op).ok()?);
     let attempt = |label, phrase, scenario: Scenario| {
         let mut replay =
             Replayed::of(run, values, Some(scenario).filter(|new| new != run.session.scenario())?)?;
-        let (price, at, read) = match finding {
-            Finding::Lost(loss) => {
-                (kept_write(words, loss, number, &mut replay)?, replay.session.now(), None)
-            }
-            Finding::Siblings(_) => (overwritten_write(words, &mut replay)?, replay.session.now(), None),
+        let (price, at, read) = match news {
+            News::Lost(loss) => (kept_write(words, loss, number, &mut replay)?, replay.session.now(), None),
+            News::Siblings(_) => (overwritten_write(words, &mut replay)?, replay.session.now(), None),
             _ => {
                 (other_read(words, request, number, &replay)?, replay.request(number)?.invoked, Some(number))
             }

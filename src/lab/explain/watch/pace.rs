@@ -4,7 +4,7 @@ use netsplit_sim::history::Operation;
 use netsplit_sim::ids::OpId;
 use netsplit_sim::time::{Span, Time};
 
-use super::finding::has_old_copy;
+use super::news::has_old_copy;
 use super::{Watch, values};
 use crate::explain::story::slow_motion::slow_motion_ms;
 use crate::state::run::Run;

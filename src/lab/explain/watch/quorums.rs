@@ -6,7 +6,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::NodeId;
 
-use super::finding::{is_write, latest, read_overlaps_write};
+use super::news::{is_write, latest, read_overlaps_write};
 use super::{route, texts, values};
 use crate::map::Map;
 use crate::map::picture::MapPicture;

@@ -4,22 +4,22 @@ use std::ops::Range;
 
 use netsplit_protocols::profile::recovery::Mechanism;
 use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::history::{Call, Operation};
-use netsplit_sim::ids::{NodeId, OpId, Value};
+use netsplit_sim::history::Operation;
+use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
 
 use super::caption::Words;
-use super::finding::{Finding, finding, latest, old_replicas, requests};
 use super::marks::{Change, Mark, Repair};
 use super::merge::state_text;
+use super::news::{News, is_write, latest, news, old_replicas, requests};
 use super::{Watch, texts, values};
-use crate::explain::story::step::Step;
-use crate::explain::story::steps::mechanism_name;
+use crate::explain::finding::lines::{mechanism_name, whose};
+use crate::explain::finding::step::{Fact, Step};
 use crate::results::status::Status;
 use crate::state::run::Run;
 use crate::state::run::account::incident::ChangeKind;
 use crate::state::run::side::Side;
-use crate::state::run::values::copies::is_confirmed;
+use crate::state::run::values::copies::{Held, is_confirmed};
 use crate::state::run::values::history::Content;
 
 impl Watch {
@@ -43,9 +43,9 @@ impl Watch {
             .map(|(mark, repair)| repair.sent..mark.at)
     }
 
-    /// The key's steps in the incident at the playhead.
-    pub(crate) fn steps(&self, run: &Run) -> Vec<Step> {
-        let (Some(values), Some(start)) = (values(run), run.story_start(Time::MAX)) else {
+    /// The key's steps in the incident at the playhead. See [`Run::story_incidents`] for `since`.
+    pub(crate) fn steps(&self, run: &Run, since: Time) -> Vec<Step> {
+        let (Some(values), Some(start)) = (values(run), run.story_start(since)) else {
             return Vec::new();
         };
         let (words, now) = (Words { run, values }, run.session.now());
@@ -57,36 +57,55 @@ impl Watch {
         let is_repeat = |a: &&Operation, b: &&Operation| {
             a.client == b.client && a.call == b.call && a.outcome == b.outcome
         };
-        let mut steps: Vec<Step> =
-            own.chunk_by(is_repeat).filter_map(|same| words.request_step(same, marks)).collect();
-        let stuck = pending.last().and_then(|request| words.reached_only(request, marks));
+        let of_requests = |same: &[&Operation]| {
+            let (request, is_stale) = (same[0], values.history.is_stale(same[0].id));
+            let fact = match words.minority(request, marks) {
+                Some(nodes) => Fact::ReachedOnly(request.id, nodes),
+                None => Fact::Request { op: request.id, times: same.len(), is_stale },
+            };
+            Step::of_request(run, request, fact)
+        };
+        let mut steps: Vec<Step> = own.chunk_by(is_repeat).map(of_requests).collect();
+        let stuck = pending.last().and_then(|request| {
+            Some(Step::of_request(
+                run,
+                request,
+                Fact::ReachedOnly(request.id, words.minority(request, marks)?),
+            ))
+        });
         let marks = || marks.iter().filter(|mark| mark.at > start);
-        let step = |mark: &Mark, text| Step::new(run, mark.event, text);
+        let step = |mark: &Mark, fact| Step::new(run, mark.event, fact).on(mark.node);
         steps.extend(marks().find_map(|mark| {
             let Change::Hint(Some((_, owner))) = mark.change else { return None };
-            Some(step(mark, texts::stored_hint(words.node(mark.node), words.node(owner))))
+            Some(step(mark, Fact::Hint(owner)))
         }));
-        let incidents = run.story_incidents(Time::MAX).iter();
+        let incidents = run.story_incidents(since).iter();
         let repairs: Vec<Time> = incidents.flat_map(|one| one.times_of(ChangeKind::Repair)).collect();
         let (healed, phase) =
             (repairs.last().copied(), |at: Time| repairs.partition_point(|repair| *repair <= at));
-        let recoveries = marks().filter_map(|mark| {
-            let node = words.node(mark.node);
-            Some(step(
-                mark,
-                match &mark.change {
-                    Change::Replaced(op) => texts::was_replaced(words.whose(*op)?, node),
-                    Change::Repaired(repair) if words.merges(repair) => {
-                        texts::merged_to(node, state_text(run, values, &repair.values[2]))
-                    }
-                    Change::Repaired(repair) => texts::caught_up(node, mechanism_name(run, repair.mechanism)),
-                    _ => return None,
-                },
-            ))
-        });
-        // Each repair has one such step.
-        let mut recoveries: Vec<Step> = recoveries.collect();
-        recoveries.dedup_by_key(|step| phase(step.at));
+        let writer = |held: &[Held]| run.versions.writer(values.history.key, held.last()?.value?);
+        let recovery = |mark: &Mark| {
+            let fact = match &mark.change {
+                Change::Replaced(op) => Fact::Replaced(*op),
+                Change::Repaired(repair) if words.merges(repair) => Fact::Told(texts::merged_to(
+                    words.node(mark.node),
+                    state_text(run, values, &repair.values[2]),
+                )),
+                Change::Repaired(repair) => Fact::CaughtUp(repair.mechanism, writer(&repair.values[2])),
+                Change::RepairedItself(held) => Fact::CaughtUp(Mechanism::ReadRepair, writer(held)),
+                _ => return None,
+            };
+            Some(step(mark, fact))
+        };
+        let mut recoveries: Vec<Step> = marks().filter_map(recovery).collect();
+        // The first one after each repair speaks for the others, unless they change what the user reads later.
+        let is_read_later = |step: &Step| {
+            let mut reads =
+                requests(run, values).filter(|one| !is_write(one) && one.returned >= Some(step.at));
+            matches!(step.fact, Fact::CaughtUp(..))
+                && reads.any(|read| run.sources(read).into_iter().any(|node| Some(node) == step.node()))
+        };
+        recoveries.dedup_by(|later, first| phase(later.at) == phase(first.at) && !is_read_later(later));
         let has_recovered = recoveries.last().is_some_and(|step| Some(step.at) >= healed);
         let in_flight = || {
             let (mark, repair) =
@@ -100,15 +119,16 @@ impl Watch {
                 .filter(|_| is_missed)
                 .map(|copy| texts::is_still_stale(words.node(copy.node)))
         };
-        let present = (!has_recovered).then(|| in_flight().or_else(stale)).flatten().or(stuck);
-        steps.extend(recoveries.into_iter().chain(present.map(|text| Step::now(run, text))));
+        let present = (!has_recovered).then(|| in_flight().or_else(stale)).flatten();
+        let present = present.map(|text| Step::state(now, Fact::Present(text, None)));
+        steps.extend(recoveries.into_iter().chain(present.or(stuck)));
         steps
     }
 
     /// The caption if the key's recovery is newer than the user's last request. A loss or a conflict matters more.
     pub(crate) fn recovery_caption(&self, side: Side, run: &Run) -> Option<Status> {
         let values = values(run).filter(|_| side == Side::A && !run.has_shops())?;
-        let (Finding::Failed(op) | Finding::Read(op) | Finding::Written(op)) = finding(run, values)? else {
+        let (News::Failed(op) | News::Read(op) | News::Written(op)) = news(run, values)? else {
             return None;
         };
         let (words, now, last) = (Words { run, values }, run.session.now(), run.operation(op)?);
@@ -119,7 +139,7 @@ impl Watch {
         let of_repair = |mark: &Mark| match &mark.change {
             &Change::Replaced(op) if mark.at <= now && !is_confirmed(run.session.cluster(), op) => {
                 Some(texts::never_committed(
-                    words.whose(op)?,
+                    whose(run, op)?,
                     mechanism_name(run, Mechanism::Log),
                     words.node(mark.node),
                 ))
@@ -130,11 +150,7 @@ impl Watch {
         let of_hint = |mark: &Mark| {
             let Change::Hint(Some((op, owner))) = mark.change else { return None };
             let is_current = mark.at <= now && last.outcome.is_success();
-            is_current.then_some(texts::keeps_hint(
-                words.node(mark.node),
-                words.whose(op)?,
-                words.node(owner),
-            ))
+            is_current.then_some(texts::keeps_hint(words.node(mark.node), whose(run, op)?, words.node(owner)))
         };
         let text = marks().find_map(of_repair).or_else(|| marks().find_map(of_hint))?;
         Some(Status { text, ..Status::default() })
@@ -142,16 +158,6 @@ impl Watch {
 }
 
 impl Words<'_> {
-    /// Such as `Bo’s write of 2`.
-    pub(super) fn whose(&self, op: OpId) -> Option<String> {
-        let write = self.run.operation(op)?;
-        Some(match write.call.writes() {
-            Some(Value::TOMBSTONE) => texts::delete_of(self.client(write)),
-            Some(_) => texts::write_of(self.client(write), self.result(write)),
-            None => texts::update_of(self.client(write)),
-        })
-    }
-
     fn merges(&self, repair: &Repair) -> bool {
         repair.mechanism == Mechanism::Merge && self.values.history.content != Content::Register
     }
@@ -187,36 +193,11 @@ impl Words<'_> {
         start + &trigger
     }
 
-    /// Describes a write that hasn't succeeded, and that only a minority has logged.
-    fn reached_only(&self, request: &Operation, marks: &[Mark]) -> Option<String> {
+    /// The nodes that have logged a write which hasn't succeeded, if they are a minority.
+    fn minority(&self, request: &Operation, marks: &[Mark]) -> Option<Vec<NodeId>> {
         let is_logged = |mark: &&Mark| matches!(mark.change, Change::Logged(op) if op == request.id);
         let nodes: Vec<NodeId> = marks.iter().filter(is_logged).map(|mark| mark.node).collect();
         let is_minority = !nodes.is_empty() && 2 * nodes.len() <= self.values.copies.len();
-        (is_minority && !request.outcome.is_success())
-            .then_some(texts::reached_only(self.whose(request.id)?, self.run.place_names(&nodes)))
-    }
-
-    /// One step for a finished request, or for several equal ones in a row.
-    fn request_step(&self, same: &[&Operation], marks: &[Mark]) -> Option<Step> {
-        let request = *same.first()?;
-        let (client, value) = (self.client(request), |value| self.run.value_text(self.values, Some(value)));
-        let text = match request.call {
-            Call::Read { .. } if !request.outcome.is_success() => texts::step_read_failed(client),
-            _ if !request.outcome.is_success() => self
-                .reached_only(request, marks)
-                .unwrap_or(texts::step_unacknowledged(self.whose(request.id)?)),
-            Call::Read { .. } if self.values.history.is_stale(request.id) => {
-                texts::step_stale_read(client, self.result(request))
-            }
-            Call::Read { .. } => texts::step_read(client, self.result(request)),
-            Call::Add { amount: amount @ ..0, .. } => {
-                texts::step_removed(client, amount.unsigned_abs().saturating_mul(same.len() as u64))
-            }
-            Call::Add { amount, .. } => texts::step_added(client, amount.saturating_mul(same.len() as i64)),
-            Call::Insert { value: added, .. } => texts::step_added(client, value(added)),
-            Call::Remove { value: removed, .. } => texts::step_removed(client, value(removed)),
-            _ => texts::step_acknowledged(self.whose(request.id)?),
-        };
-        Some(Step::new(self.run, request.returned_event, text))
+        (is_minority && !request.outcome.is_success()).then_some(nodes)
     }
 }

@@ -8,8 +8,8 @@ use netsplit_sim::sharding::Shard;
 use netsplit_sim::time::{Span, Time};
 
 use super::caption::{Words, kind};
-use super::finding::{Finding, finding, has_old_copy, is_write, requests};
 use super::marks::Change;
+use super::news::{News, has_old_copy, is_write, news, requests};
 use super::tape::{Tape, Track};
 use super::{Watch, route, texts, values};
 use crate::state::run::Run;
@@ -201,10 +201,10 @@ fn window(run: &Run, values: &Values) -> (Time, Time) {
     let (now, before) = (run.session.now(), |at: Time, by: Span| Time(at.0.saturating_sub(by.0)));
     let mut writes = requests(run, values).filter(is_write);
     let (last, previous) = (writes.next_back(), writes.next_back());
-    let found = finding(run, values);
+    let found = news(run, values);
     let first = match found {
-        Some(Finding::Lost(loss)) => run.operation(loss.op()),
-        Some(Finding::Conflict | Finding::Siblings(_)) => previous.or(last),
+        Some(News::Lost(loss)) => run.operation(loss.op()),
+        Some(News::Conflict | News::Siblings(_)) => previous.or(last),
         _ => last,
     };
     let in_incident = run
@@ -216,7 +216,7 @@ fn window(run: &Run, values: &Values) -> (Time, Time) {
         return (before(now, run.scaled(BUSY)), now);
     };
     let is_changing =
-        has_old_copy(run) || !values.next_owners.is_empty() || matches!(found, Some(Finding::Pending(_)));
+        has_old_copy(run) || !values.next_owners.is_empty() || matches!(found, Some(News::Pending(_)));
     let changed = values.history.changed.max(run.last_step(&|_| true)).max(first.invoked);
     let changed = handovers(run, values.history.key, changed)
         .next()

@@ -9,8 +9,6 @@ texts! {
     WRITE = "write";
     READ = "read";
     ms(time) = "{time}\u{a0}ms";
-    NO_VALUE = "no value";
-    many_values(count) = "{count} values";
     cache_of(client) = "{client}’s cache";
     still_has(copy, value) = "{copy} still has {value}";
     in_progress(client, kind) = "{client}’s {kind} is in progress.";
@@ -32,12 +30,11 @@ texts! {
     now_cached(client) = "The result is now in {client}’s cache. What if another client writes?";
     in_both_sets(node) = "{node} is in both the write set and the read set.";
     served_by(node) = "{node} served the read.";
-    stale_cache(client, value) = "«{client} read {value} from the cache,» although a newer write was acknowledged.⟦ No replica is asked until the entry expires.⟧";
+    stale_cache(client, value, cause) = "«{client} read {value} from the cache,» although a newer write was acknowledged.⟦ {cause}⟧";
     wrote_then_read(client, written, read) = "«{client} wrote {written}, but then read {read}.»";
     read_after(client, read, writer, written) = "«{client} read {read},» although {writer}’s {written} was already acknowledged.";
     read_stale(client, value) = "«{client} read {value},» although a newer write was already acknowledged.";
     NO_OVERLAP = "No replica is in both the write set and the read set.";
-    served_too_early(node) = "{node} served the read without that write.";
     conflict(one, value, other, other_value) = "«{one} has {value}, but {other} has {other_value}.» Both writes were acknowledged.";
     TRY_HEALING = "What happens when you heal the network?";
     overwritten(client, value, winner, kept) = "«{client}’s write of {value} was acknowledged, and then overwritten»⟦ by {winner}’s {kept}, which was written without seeing it⟧.";
@@ -80,9 +77,6 @@ texts! {
 
 // Captions about a recovery.
 texts! {
-    write_of(client, value) = "{client}’s write of {value}";
-    delete_of(client) = "{client}’s delete";
-    update_of(client) = "{client}’s update";
     stored_and_applied(stored, all, applied) = "It is stored on {stored} of {all} nodes, and applied on {applied}.";
     stored_while_down(stored, all, down) = "It is stored on {stored} of {all} nodes, {down} of them down.";
     ONE = "one";
@@ -109,18 +103,7 @@ texts! {
 
 // Steps of “What happened”.
 texts! {
-    step_read(client, value) = "{client} «read {value}»";
-    step_stale_read(client, value) = "{client} «read {value}», which was stale";
-    step_read_failed(client) = "{client}’s «read failed»";
-    step_added(client, value) = "{client} «added {value}»";
-    step_removed(client, value) = "{client} «removed {value}»";
-    step_acknowledged(write) = "{write} was «acknowledged»";
-    step_unacknowledged(write) = "{write} «wasn’t acknowledged»";
-    reached_only(write, nodes) = "{write} reached «only {nodes}»";
-    was_replaced(write, node) = "{write} was «replaced» on {node}";
-    stored_hint(node, owner) = "{node} «stored a hint» for {owner}";
     merged_to(node, result) = "{node} «merged to {result}»";
-    caught_up(node, mechanism) = "{node} caught up via «{mechanism}»";
     is_catching_up(node, mechanism) = "{node} is catching up via «{mechanism}»";
     is_still_stale(node) = "{node} «stays stale» until it is repaired";
 }

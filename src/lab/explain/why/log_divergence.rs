@@ -8,20 +8,21 @@ use netsplit_sim::ids::NodeId;
 use super::{Why, texts};
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
-use crate::{describe, units};
+use crate::units;
 
 /// How many entries are shown, from the last one that both logs share.
 const ENTRIES: usize = 6;
 /// The maximum number of logs that are searched.
 const MAX_LOGS: usize = 4;
 
+#[derive(Clone, Debug)]
 pub struct LogDivergence {
     pub says: String,
     /// The log that will be overwritten, then the leader's, each with the name of its node.
     pub logs: [(String, Vec<Entry>); 2],
 }
 
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub term: Option<u64>,
     /// A dash if it holds no value.
@@ -52,10 +53,13 @@ impl Why {
         for index in (from as u64 + 1..).take(ENTRIES) {
             for ((_, row), cell) in rows.iter_mut().zip(logs.row(index)) {
                 row.extend(cell.map(|(entry, state)| {
-                    let value = entry.op.and_then(|op| operations.get(op.index())?.call.writes());
+                    let call = entry.op.and_then(|op| operations.get(op.index())).map(|write| write.call);
                     Entry {
                         term: entry.term,
-                        value: value.map_or_else(|| units::NO_SAMPLE.to_owned(), describe::value),
+                        value: call.map_or_else(
+                            || units::NO_SAMPLE.to_owned(),
+                            |call| run.value_name(call.key(), call.writes()),
+                        ),
                         is_doomed: state == State::Doomed,
                     }
                 }));

@@ -20,11 +20,13 @@ struct Loss {
     writes: Vec<OpId>,
 }
 
-pub struct Lost {
+#[derive(Clone, Debug)]
+pub struct LostWrites {
     /// Such as `18 writes will be lost`.
     pub title: String,
     pub count: usize,
-    losses: Vec<Loss>,
+    /// Each reason, latest first, with the writes that each client lost to it.
+    pub list: Vec<(String, Vec<(String, String)>)>,
 }
 
 /// How many acknowledged writes are lost or will be. If there are none, how many were overwritten.
@@ -35,7 +37,7 @@ pub fn count(run: &mut Run) -> usize {
 }
 
 /// The overwritten writes if `is_overwritten` is set, otherwise the lost ones.
-pub fn list(workspace: &mut Workspace, side: Side, is_overwritten: bool) -> Option<Lost> {
+pub fn list(workspace: &mut Workspace, side: Side, is_overwritten: bool) -> Option<LostWrites> {
     let run = workspace.shows_results(side).then(|| &mut workspace.runs[side])?;
     let doomed = run.writes_to_discard().filter(|_| !is_overwritten);
     let [discarded, overwritten] = run.session.loss_groups();
@@ -61,35 +63,31 @@ pub fn list(workspace: &mut Workspace, side: Side, is_overwritten: bool) -> Opti
         (_, 0) => texts::lost(writes(gone)),
         _ => texts::lost_and_more(writes(gone), coming, will),
     };
-    Some(Lost { title, count: gone + coming, losses })
+    Some(LostWrites { title, count: gone + coming, list: describe(run, &losses) })
 }
 
-impl Lost {
-    /// Each reason, latest first, with the writes that each client lost to it.
-    pub fn list(&self, run: &Run) -> Vec<(String, Vec<(String, String)>)> {
-        let operations = &run.session.cluster().history().operations;
-        let describe_loss = |loss: &Loss| {
-            let of_client = |(client, name): (usize, &String)| {
-                let own = loss
-                    .writes
-                    .iter()
-                    .map(|op| &operations[op.index()])
-                    .filter(|one| one.client.index() == client);
-                let name = texts::confirmed_from(name, units::playhead(own.clone().next()?.returned?));
-                let mut own = own.map(|one| match one.call.writes() {
-                    _ if run.has_shops() => run.shown_key(one.call.key()),
-                    Some(value) => describe::value(value),
-                    None => describe::call(one.call),
-                });
-                let listed = own.by_ref().take(LISTED.1).collect::<Vec<_>>().join(", ");
-                Some((name, listed + if own.next().is_some() { " …" } else { "" }))
-            };
-            let why =
-                loss.at.map_or_else(|| loss.why.clone(), |at| texts::at(units::playhead(at), &loss.why));
-            (why, run.names.clients.iter().enumerate().filter_map(of_client).collect())
+fn describe(run: &Run, losses: &[Loss]) -> Vec<(String, Vec<(String, String)>)> {
+    let operations = &run.session.cluster().history().operations;
+    let describe_loss = |loss: &Loss| {
+        let of_client = |(client, name): (usize, &String)| {
+            let own = loss
+                .writes
+                .iter()
+                .map(|op| &operations[op.index()])
+                .filter(|one| one.client.index() == client);
+            let name = texts::confirmed_from(name, units::playhead(own.clone().next()?.returned?));
+            let mut own = own.map(|one| match one.call.writes() {
+                _ if run.has_shops() => run.shown_key(one.call.key()),
+                Some(value) => run.value_name(one.call.key(), Some(value)),
+                None => describe::call(one.call),
+            });
+            let listed = own.by_ref().take(LISTED.1).collect::<Vec<_>>().join(", ");
+            Some((name, listed + if own.next().is_some() { " …" } else { "" }))
         };
-        let mut list: Vec<_> = self.losses.iter().rev().take(LISTED.0).map(describe_loss).collect();
-        list.extend((self.losses.len() > LISTED.0).then(|| (texts::EARLIER_ONES.to_owned(), Vec::new())));
-        list
-    }
+        let why = loss.at.map_or_else(|| loss.why.clone(), |at| texts::at(units::playhead(at), &loss.why));
+        (why, run.names.clients.iter().enumerate().filter_map(of_client).collect())
+    };
+    let mut list: Vec<_> = losses.iter().rev().take(LISTED.0).map(describe_loss).collect();
+    list.extend((losses.len() > LISTED.0).then(|| (texts::EARLIER_ONES.to_owned(), Vec::new())));
+    list
 }

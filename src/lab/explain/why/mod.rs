@@ -1,15 +1,14 @@
 //! Explains a stale read, a lost write, a failed request or a violated guarantee.
 //!
-//! [`explanation`] builds on the traces of requests, which the headline uses too. Only an explanation replays the run, to find
-//! the faults to blame. The [stepper](crate::explain::stepper) shows it.
+//! It builds on the traces of requests, which the headline uses too. Only this module replays the run, to find the faults to blame.
 
-pub mod bars;
 mod blame;
-pub mod explanation;
 pub mod log_divergence;
+mod loss;
 pub mod lost_writes;
 pub(crate) mod necessity;
 mod shard;
+mod stale;
 mod symptom;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -23,10 +22,13 @@ use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
+use super::finding::{Finding, bars, lines};
 use crate::state::run::Run;
 use crate::state::run::causes::Subject;
 use crate::state::run::side::{PerSide, Side};
-use necessity::Necessity;
+use necessity::{Necessity, necessity};
+use symptom::Symptom;
+pub(crate) use violation::GUARANTEES;
 
 #[derive(Default)]
 pub struct Why {
@@ -59,9 +61,71 @@ pub(crate) fn meaning(subject: Subject) -> &'static str {
 }
 
 impl Why {
+    /// States a subject as of the playhead, with the bars that prove it. It has no list of steps yet.
+    pub(crate) fn explain(&mut self, run: &mut Run, side: Side, subject: Subject) -> Option<Finding> {
+        let (question, known) = (question(run, subject), &mut self.necessity[side]);
+        known.take_if(|(asked, _)| *asked != question);
+        let find = || match subject {
+            // A shard's state already names its faults, so it needs no replays.
+            Subject::Shard(_) => (question, Necessity::Unknown),
+            _ => (question, necessity(run, Symptom::of(run, subject), question.1)),
+        };
+        let necessity = &known.get_or_insert_with(find).1;
+        let mut finding = match subject {
+            Subject::StaleRead(op) => stale::explain_stale_read(run, op, necessity),
+            Subject::LostWrite(op) => {
+                let lost = run.session.lost_writes().discarded.iter().find(|lost| lost.op == op).copied();
+                loss::explain_loss(run, op, lost)
+            }
+            Subject::OverwrittenWrite(op) => {
+                let overwrite = *run.session.lost_writes().overwritten.iter().find(|one| one.op == op)?;
+                stale::explain_overwrite(run, overwrite, necessity)
+            }
+            Subject::Unserved(op) => unserved::explain_unserved(run, op, necessity),
+            Subject::Violation(checker) => violation::explain_violation(run, checker, necessity),
+            Subject::Shard(key) => shard::explain_shard(run, key),
+        }?;
+        finding.subject = Some(subject);
+        if let Some(guarantee) = finding.guarantee.filter(|_| finding.terms.is_empty()) {
+            finding.terms = expectation(run, subject, question.1, guarantee, necessity)?;
+        }
+        blame::blame(run, &mut finding, necessity);
+        let played = run.session.played_scenario();
+        finding.bars.iter_mut().for_each(|bar| lines::word(run, &played, &mut bar.step));
+        bars::arrange(&mut finding.bars, run.session.now());
+        Some(finding)
+    }
+
     pub(crate) fn invalidate(&mut self, side: Side) {
         (self.divergence[side], self.necessity[side]) = (None, None);
     }
+}
+
+/// [`Why::explain`] adds whether the settings provided the guarantee.
+fn violation_of(guarantee: Promise) -> Finding {
+    Finding { guarantee: Some(guarantee), ..Finding::default() }
+}
+
+/// Whether the anomaly was to be expected when it happened. It names no fault that the replays have cleared.
+fn expectation(
+    run: &mut Run,
+    subject: Subject,
+    known: Time,
+    guarantee: Promise,
+    necessity: &Necessity,
+) -> Option<String> {
+    let witness = match subject {
+        Subject::StaleRead(op) | Subject::LostWrite(op) => Witness {
+            operations: vec![op],
+            nodes: Vec::new(),
+            event: None,
+            at: Some(known),
+            sentence: String::new(),
+        },
+        _ => witness(run, guarantee.checker())?.clone(),
+    };
+    let is_cleared = |step| *necessity != Necessity::Unknown && !necessity.blamed().contains(&step);
+    Some(run.session.expectation_without(guarantee.checker(), &witness, &is_cleared))
 }
 
 /// `None` while a request is still waiting, or while a write is only at risk.

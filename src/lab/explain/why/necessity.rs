@@ -45,8 +45,7 @@ pub(super) fn necessity(run: &Run, symptom: Symptom, until: Time) -> Necessity {
     let past = 0..played.script.partition_point(|step| step.at <= until);
     let all: Vec<usize> = past.filter(|step| is_intervention(&played.script[*step].action)).collect();
     // A repair only ends a fault, and does nothing if that fault is left out.
-    let faults: Vec<usize> =
-        all.iter().copied().filter(|step| run.fault_of_step(&played.script[*step]).is_some()).collect();
+    let faults: Vec<usize> = all.iter().copied().filter(|step| run.fault_end(*step).is_some()).collect();
     if all.is_empty() {
         return Necessity::NoFault;
     }

@@ -4,11 +4,11 @@ use netsplit_shards::health::State;
 use netsplit_shards::health::{Cause, Condition};
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::time::Time;
 
-use super::bars::{Bar, Look};
-use super::explanation::Explanation;
 use super::texts;
+use crate::explain::finding::Finding;
+use crate::explain::finding::bars::{Bar, Look};
+use crate::explain::finding::step::{Fact, Step};
 use crate::state::run::Run;
 use crate::state::run::causes::faults::Fault;
 use crate::state::run::causes::faults::Faults;
@@ -18,7 +18,7 @@ use crate::units;
 const FAULTS: usize = 4;
 
 /// `None` if the shard that owns the key is healthy.
-pub(super) fn explain_shard(run: &Run, key: Key) -> Option<Explanation> {
+pub(super) fn explain_shard(run: &Run, key: Key) -> Option<Finding> {
     let shards = run.shards()?;
     let shard = shards.holder(key)?;
     let health =
@@ -56,22 +56,19 @@ pub(super) fn explain_shard(run: &Run, key: Key) -> Option<Explanation> {
     };
     let periods = run.shard_timeline.periods(key, run.session.now()).iter().rev();
     let since = periods.take_while(|period| period.state.condition == state.condition).last()?.from;
-    let mut bars: Vec<Bar> = shard_faults(run, members, state).into_iter().map(Bar::of_fault).collect();
-    bars.push(Bar {
-        who: texts::shard_name(label),
-        text: effect.to_owned(),
-        look: if state.condition == Condition::AtRisk { Look::Stale } else { Look::Failed },
-        from: since,
-        to: Time::MAX,
-        place: running.first().map(|node| [(*node).into(); 2]),
-        ..Bar::default()
-    });
+    let mut bars: Vec<Bar> =
+        shard_faults(run, members, state).into_iter().map(|fault| Bar::of_fault(run, fault)).collect();
+    bars.dedup_by(|later, earlier| earlier.step.covers(&later.step));
+    let step = Step::state(run.session.now(), Fact::Told(texts::shard_does(label, effect)));
+    let step = Step { place: running.first().map(|node| [(*node).into(); 2]), ..step };
+    let look = if state.condition == Condition::AtRisk { Look::Stale } else { Look::Failed };
+    bars.push(Bar { from: since, ..Bar::new(step, look) });
     let is_working =
         |place: usize| place != shard.place && run.shard_health.condition(place) <= Condition::AtRisk;
     let has_working = shards.shards.iter().any(|other| is_working(other.place));
     let terms =
         if has_working && state.condition > Condition::AtRisk { texts::OTHER_SHARDS_SERVE } else { "" };
-    Some(Explanation { title, bars, says, terms: terms.to_owned(), ..Explanation::default() })
+    Some(Finding { title, bars, says, terms: terms.to_owned(), ..Finding::default() })
 }
 
 /// The faults on those links.

@@ -14,11 +14,11 @@ use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
-use super::bars::Look;
-use super::explanation::Explanation;
 use super::necessity::Necessity;
 use super::{Subject, witness};
 use crate::Lab;
+use crate::explain::finding::Finding;
+use crate::explain::finding::bars::Look;
 use crate::explain::stepper::Start;
 use crate::explain::stepper::tests::{explanation, go_to_answer};
 use crate::results::status::tests::said;
@@ -99,22 +99,14 @@ fn with_stale_reads() -> Lab {
     lab
 }
 
-fn explained(lab: &mut Lab, subject: Subject) -> Explanation {
+fn explained(lab: &mut Lab, subject: Subject) -> Finding {
     lab.apply(|lab| lab.explain.stepper.open(&mut lab.workspace, Side::A, subject));
     settle(lab);
     explanation(lab).unwrap_or_else(|| panic!("{subject:?} has no explanation"))
 }
 
-fn row(bar: &super::bars::Bar) -> &str {
-    match bar.look {
-        Look::Fault if bar.who.is_empty() => "Fault",
-        Look::Lag => "Delay",
-        _ => &bar.who,
-    }
-}
-
-fn bars(explanation: &Explanation) -> Vec<String> {
-    explanation.bars.iter().map(|bar| format!("{}: {}", row(bar), plain(&bar.text))).collect()
+fn bars(explanation: &Finding) -> Vec<String> {
+    explanation.bars.iter().map(|bar| plain(&bar.step.text).replace('\u{a0}', " ")).collect()
 }
 
 fn stale_reads(lab: &mut Lab) -> Vec<(OpId, u32)> {
@@ -162,15 +154,13 @@ fn a_stale_read_in_a_partition_shows_the_cut_the_write_and_the_read() {
     let all = stale_reads(&mut lab);
     let of_chie =
         |(op, _): &(OpId, u32)| lab.run(Side::A).operation(*op).is_some_and(|read| read.client.0 == 2);
-    let (op, behind) = all.into_iter().rfind(of_chie).expect("Chie reads a stale value");
+    let (op, _) = all.into_iter().rfind(of_chie).expect("Chie reads a stale value");
     let why = explained(&mut lab, Subject::StaleRead(op));
     assert_eq!(why.title, "Linearizability is violated: Chie read a stale value");
     let bars = bars(&why);
-    assert!(bars[0].ends_with("Tokyo is isolated, so the write didn’t reach Tokyo"), "{bars:?}");
-    assert!(
-        bars[1].ends_with("acknowledged") && bars[2].ends_with(&format!(", {behind} behind")),
-        "{bars:?}"
-    );
+    assert_eq!(bars[0], "Tokyo was cut off");
+    assert!(bars[1].ends_with("acknowledged") && bars[2].ends_with("which was stale"), "{bars:?}");
+    assert!(why.says.contains("Tokyo missed the write while it was cut off from "), "{}", why.says);
     assert!(why.bars[1].edges[1] < why.bars[2].edges[0], "the write ends before the read begins");
     assert_eq!(
         why.terms,
@@ -215,7 +205,7 @@ fn a_title_claims_a_violation_only_if_the_checker_finds_one() {
 }
 
 #[test]
-fn a_loss_is_blamed_on_lag_before_the_failover_and_on_the_old_primary_after_it() {
+fn a_loss_is_blamed_on_the_cut_before_the_failover_and_on_the_old_primary_after_it() {
     let mut lab = failed_over();
     let (_, doomed) = lab.run(Side::A).writes_to_discard().expect("London lacks writes");
     assert_eq!(
@@ -226,13 +216,16 @@ fn a_loss_is_blamed_on_lag_before_the_failover_and_on_the_old_primary_after_it()
     heal(&mut lab, 2_000);
     let lost = lab.run_mut(Side::A).session.lost_writes().discarded.clone();
     let first = explained(&mut lab, Subject::LostWrite(lost[0].op));
-    assert!(first.says.starts_with("London became primary before the write"), "{}", first.says);
+    assert!(first.says.starts_with("Ashburn was isolated, so London became primary"), "{}", first.says);
     lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
     let last = explained(&mut lab, Subject::LostWrite(lost[lost.len() - 1].op));
     assert!(last.says.starts_with("The old primary, Ashburn, committed"), "{}", last.says);
     let bars = bars(&last);
-    assert_eq!(bars[..2], ["Fault: Ashburn is isolated", "Operator: made London primary by force"]);
-    assert!(bars[2].starts_with("Ada: writes") && bars[3] == "Ashburn: loses the write", "{bars:?}");
+    assert_eq!(bars[..2], ["Ashburn, the primary, was cut off", "Made London primary by force"]);
+    assert!(
+        bars[3].starts_with("Ashburn kept acknowledging") && bars[4].ends_with("but was lost"),
+        "{bars:?}"
+    );
 }
 
 #[test]
@@ -249,7 +242,7 @@ fn an_unserved_write_names_what_it_waits_for() {
         );
     });
     let why = explanation(&mut lab).expect("it is explained");
-    assert_eq!(bars(&why)[2], "Ashburn: waits for Tokyo");
+    assert_eq!(bars(&why)[2], "Ashburn waits for Tokyo");
     lab.apply(|lab| {
         lab.explain.stepper.open_at(
             &mut lab.workspace,
@@ -358,7 +351,7 @@ fn in_a_comparison_the_panel_is_about_the_run_that_was_asked() {
 
 #[test]
 fn a_fault_that_the_violation_does_not_depend_on_is_not_blamed() {
-    let faults = |why: &Explanation| why.bars.iter().filter(|bar| bar.look == Look::Fault).count();
+    let faults = |why: &Finding| why.bars.iter().filter(|bar| bar.look == Look::Fault).count();
     // Backups don't serve reads here, so only the wiped primary matters, and its clock doesn't.
     let mut lab = three_cities(SYNCHRONOUS);
     for action in
@@ -370,7 +363,7 @@ fn a_fault_that_the_violation_does_not_depend_on_is_not_blamed() {
     play_on(&mut lab, 3_000);
     let why = explained(&mut lab, Subject::Violation("linearizable"));
     assert!(
-        faults(&why) == 1 && bars(&why).contains(&"Fault: Ashburn’s disk is wiped".to_owned()),
+        faults(&why) == 1 && bars(&why).contains(&"Ashburn, the primary, lost its disk".to_owned()),
         "{why:#?}"
     );
 
@@ -397,7 +390,7 @@ fn a_chain_that_is_intact_is_explained_by_the_tails_lost_response() {
     let op = latest_unserved(&lab, "Ada");
     let why = explained(&mut lab, Subject::Unserved(op));
     assert!(why.says.contains("because Tokyo’s responses can’t reach Ada."), "{}", why.says);
-    assert_eq!(bars(&why)[2], "Tokyo: responds, but the response is lost");
+    assert_eq!(bars(&why)[2], "Tokyo responds, but the response is lost");
     assert_eq!(why.necessity, Necessity::Each(vec![0]));
 }
 
@@ -410,7 +403,7 @@ fn a_cut_is_not_blamed_for_a_read_that_is_stale_without_it() {
         let why = lab.explain.why.explain(&mut lab.workspace.runs[Side::A], Side::A, Subject::StaleRead(op));
         let why = why.expect("it is explained");
         if why.necessity == Necessity::Anyway {
-            assert!(why.bars[0].look == Look::Lag && why.says.contains("No fault is to blame"), "{why:#?}");
+            assert!(why.says.contains("No fault is to blame"), "{why:#?}");
             assert!(why.bars.iter().all(|bar| bar.look != Look::Fault), "{why:#?}");
             anyway += 1;
         }
@@ -431,7 +424,7 @@ fn of_two_faults_that_are_each_enough_both_are_blamed_and_a_third_is_not() {
     let op = latest_unserved(&lab, "Ada");
     let why = explained(&mut lab, Subject::Unserved(op));
     assert_eq!(why.necessity, Necessity::Together(vec![0, 2]));
-    assert_eq!(bars(&why)[..2], ["Fault: London is down", "Fault: Tokyo is down"]);
+    assert_eq!(bars(&why)[..2], ["London crashed", "Tokyo crashed"]);
 }
 
 #[test]
@@ -443,7 +436,7 @@ fn a_forged_read_is_in_the_status_line_and_is_blamed_on_the_byzantine_node() {
     let subject = lab.status(Side::A).and_then(|status| status.why).expect("it has a button");
     let why = explained(&mut lab, subject);
     assert!(why.title.ends_with("read a value that no client wrote"), "{why:#?}");
-    assert!(bars(&why)[0].starts_with("Fault: London is Byzantine"), "{why:#?}");
+    assert!(bars(&why)[0].contains("London") && why.bars[0].look == Look::Fault, "{why:#?}");
 }
 
 #[test]
@@ -454,6 +447,6 @@ fn a_broadcast_that_is_never_resent_is_blamed_on_the_cut_after_it_has_healed() {
     assert_eq!(said(&mut lab), "Chie can’t write, because requests stall at Tokyo.");
     let op = latest_unserved(&lab, "Chie");
     let why = explained(&mut lab, Subject::Unserved(op));
-    assert_eq!(bars(&why)[0], "Fault: Ashburn–Tokyo is cut for 2,000 ms");
+    assert_eq!((bars(&why)[0].as_str(), why.bars[0].to), ("Cut Ashburn–Tokyo", Time(5_000_000_000)));
     assert!(why.says.contains(" at Tokyo."), "{}", why.says);
 }

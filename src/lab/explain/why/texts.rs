@@ -22,17 +22,6 @@ texts! {
     has_dropped(node, leader) = "{node} has replaced its old entries with {leader}’s.";
 
     sentence(clause) = "{clause}.";
-    so_didnt_reach(fault, node) = "{fault}⟦, so the write didn’t reach {node}⟧";
-    LAG = "Replication lag⟦: one replica doesn’t have the write yet⟧";
-    lag_to(node) = "Replication lag⟦: the write hasn’t reached {node} yet⟧";
-    cache_is_old(client) = "{client}’s cache holds an old value";
-    writes(key, value) = "writes «{key}\u{a0}=\u{a0}{value}»";
-    writes_acknowledged(key, value) = "writes «{key}\u{a0}=\u{a0}{value}»⟦, acknowledged⟧";
-    reads(key, value) = "reads «{key}\u{a0}=\u{a0}{value}»";
-    reads_nothing(key) = "finds «{key} empty»";
-    asks_to(call) = "asks to «{call}»";
-    fails_to(call) = "fails to «{call}»";
-    writes_but_is_discarded(key, value) = "writes «{key}\u{a0}=\u{a0}{value}», acknowledged but discarded";
     holds(key, value) = "holds «{key}\u{a0}=\u{a0}{value}»";
     holds_nothing(key) = "has «no value for {key}»";
     is_violated(guarantee, what) = "{guarantee} is violated{what}";
@@ -42,11 +31,6 @@ texts! {
     still_differ(one, other) = ": {one} and {other} still differ";
     stamped_by(node, value) = "{node} timestamped {value} with its faulty clock. ";
     older_timestamp(later, earlier, gap) = "{later} was written after {earlier}, but its timestamp is {gap} older, so last-write-wins kept {earlier}.";
-    not_applied_yet(node) = "The read was served by {node}, which hadn’t applied the write when the read began.";
-    read_from_cache(client) = "{client} read from its own cache, which didn’t have the write yet.";
-    forgot_after_wipe(node) = "{node} lost the write when its disk was wiped, and then served the read without it.";
-    old_leader_took_write(role, old, new) = "The old {role}, {old}, committed the write after {new} had replaced it, so {new} didn’t have it.";
-    old_leader_served_read(role, old, new) = "The old {role}, {old}, kept serving reads after {new} had replaced it and accepted the write.";
     read_siblings(client) = ": {client} read several values";
     SIBLINGS = "Neither write had seen the other, so the cluster kept both as siblings. A linearizable register holds only one value.";
     later_read_proves(value) = " The two writes were concurrent, but the later read shows that {value} came last.";
@@ -82,21 +66,14 @@ texts! {
     CLOCK_CONDITION_TITLE = "The clock condition";
     CLOCK_CONDITION = "that timestamps follow happened-before";
     stale(client) = "{client} read a stale value";
-    stale_and_violated(client) = "Linearizability is violated: {client} read a stale value";
-    behind(writes) = "⟦, {writes} behind⟧";
     read_began_after(gap) = "The read began {gap} after the write was acknowledged.";
+    sent_first_but_newer(newer, older) = "{newer} was sent before {older}, but the cluster ordered it later, so it is the newer value.";
     NO_PROOF = "That write was concurrent with the one that the read returned, so this read alone doesn’t violate linearizability.";
     write_is_lost(client) = "Durability is violated: {client}’s ⟦acknowledged ⟧write is lost";
     write_will_be_lost(client, will) = "{client}’s acknowledged write {will} be lost";
-    takes_over(role) = "becomes {role}";
-    LOSES_THE_WRITE = "loses the write";
-    KEEPS_OLDER_VALUE = "keeps an older value";
-    lagged_at_failover(new, role) = "{new} became {role} before the write had been replicated to it.";
     accepted_after_failover(old, gap, new, role) = "The old {role}, {old}, committed the write {gap} after {new} had replaced it.";
     write_is_overwritten(client) = "{client}’s acknowledged write was overwritten⟦ by a concurrent write⟧";
-    THEN_OVERWRITTEN = "⟦, overwritten⟧";
-    NEWER_TIMESTAMP = "⟦, wins⟧";
-    last_write_wins(winner) = "{winner}’s write was accepted by replicas that hadn’t seen the other one, and it has the newer timestamp.";
+    last_write_wins(client, kept, lost) = "{client}’s {kept} was accepted by replicas that hadn’t seen {lost}, and it has the newer timestamp.";
     IN_SEQUENCE = " The writes count as concurrent for that reason, even though they didn’t overlap in time.";
     OVERWRITING_IS_EXPECTED = "This is expected: last-write-wins keeps only one of two concurrent writes.";
     is_waiting(client, kind, time) = "{client}’s {kind} has been waiting for {time}";
@@ -112,13 +89,12 @@ texts! {
     NO_RESULT_IN_TIME = "The cluster didn’t complete the request in time.";
     ONLY_AVAILABILITY = "An unserved request costs availability, but by itself it violates no consistency guarantee.";
 
-    OPERATOR = "Operator";
 
     throughput_is_limited(reason, advice) = " Throughput is limited, because {reason}. {advice}";
 
     // Shards
     KEY = "key";
-    shard_name(letter) = "Shard {letter}";
+    shard_does(letter, what) = "Shard {letter} {what}";
     shard_is_unavailable(letter, keys) = "Shard {letter} is unavailable, with its {keys}";
     shard_is_read_only(letter, keys) = "Shard {letter} can’t write its {keys}";
     shard_is_unreadable(letter, keys) = "Shard {letter} can’t read its {keys}";

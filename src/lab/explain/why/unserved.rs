@@ -10,10 +10,10 @@ use netsplit_sim::ids::OpId;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::DropCause;
 
-use super::bars::{Bar, Look};
-use super::explanation::Explanation;
 use super::necessity::Necessity;
 use super::texts;
+use crate::explain::finding::Finding;
+use crate::explain::finding::bars::{Bar, Look};
 use crate::state::run::Run;
 use crate::state::run::causes::clauses::as_clause;
 use crate::state::run::causes::unserved::Evidence;
@@ -22,7 +22,7 @@ use crate::{describe, units};
 /// The most sentences about the messages of a request.
 const SENTENCES: usize = 2;
 
-pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Option<Explanation> {
+pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Option<Finding> {
     let request = run.operation(op)?;
     let (client, kind) = (run.names.client(request.client), describe::call_kind(request.call.kind()));
     let took = units::span(request.returned.unwrap_or(run.session.now()).since(request.invoked));
@@ -38,11 +38,11 @@ pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Op
         Outcome::Unknown(_) => (texts::timed_out(client, kind, took), texts::outcome_unknown(client)),
         _ => (texts::was_slow(client, kind, took), String::new()),
     };
-    let mut explanation = Explanation {
+    let mut finding = Finding {
         title,
-        bars: vec![Bar::of_operation(run, request, Look::Failed)],
+        bars: vec![Bar::of_request(run, request, Look::Failed)],
         terms: texts::ONLY_AVAILABILITY.to_owned(),
-        ..Explanation::default()
+        ..Finding::default()
     };
     let mut sentences = run.request_trace(op).map(|trace| story(run, &trace)).unwrap_or_default();
     match run.obstacle(op) {
@@ -56,16 +56,23 @@ pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Op
         Some(obstacle) => {
             let since = obstacle.fault.as_ref().map_or(Time::ZERO, |fault| fault.from).max(request.invoked);
             let until = request.returned.unwrap_or(Time::MAX);
-            let stuck = |(node, what)| Bar { to: until, ..Bar::of_node(run, node, Look::Plain, since, what) };
-            explanation
-                .bars
-                .extend(obstacle.fault.map(Bar::of_fault).into_iter().chain(obstacle.stuck.map(stuck)));
-            explanation.waits = obstacle.waits;
+            let stuck = |(node, what): (_, String)| Bar {
+                to: until,
+                ..Bar::of_state(run, node, Look::Plain, since, &what)
+            };
+            finding.bars.extend(
+                obstacle
+                    .fault
+                    .map(|fault| Bar::of_fault(run, fault))
+                    .into_iter()
+                    .chain(obstacle.stuck.map(stuck)),
+            );
+            finding.waits = obstacle.waits;
             if obstacle.evidence == Evidence::Own {
                 // The reason already says where the request stopped.
                 sentences.drain(..sentences.len().saturating_sub(1));
                 sentences.insert(0, texts::not_served_because(as_clause(&run.clauses(&obstacle.causes))));
-                explanation.causes = obstacle.causes;
+                finding.causes = obstacle.causes;
             }
         }
         None => {}
@@ -73,12 +80,12 @@ pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Op
     if sentences.is_empty() {
         sentences.push(texts::NO_RESULT_IN_TIME.to_owned());
     }
-    explanation.says = sentences.join(" ") + &outcome;
+    finding.says = sentences.join(" ") + &outcome;
     if let Some(overload) = run.overload().filter(|overload| is_held_up_at(run, op, overload.bottleneck.node))
     {
-        explanation.says += &texts::throughput_is_limited(overload.reason, overload.advice);
+        finding.says += &texts::throughput_is_limited(overload.reason, overload.advice);
     }
-    Some(explanation)
+    Some(finding)
 }
 
 /// Where the request stopped and which message didn't arrive, or else the longest part of a request that was only late.

@@ -62,7 +62,9 @@ pub(super) fn under_fault(run: &Run, faults: &Faults<'_>) -> Option<Status> {
     let reads = account.stale.iter().rev().take(EXAMINED.0).filter_map(|op| run.operation(*op));
     // Ordinary replication lag is short, so the read that missed the oldest write is the likeliest victim of the fault.
     let age = |read: &Operation| {
-        missed_writes(run, read).filter_map(|write| Some(read.invoked.since(write.returned?))).max()
+        run.missed_writes(read, EXAMINED.1)
+            .filter_map(|write| Some(read.invoked.since(write.returned?)))
+            .max()
     };
     let mut by_age: Vec<_> = reads.map(|read| (Reverse(age(read)), read)).collect();
     by_age.put_in_order_by_key(|(age, _)| *age);
@@ -136,19 +138,10 @@ pub(super) fn under_fault(run: &Run, faults: &Faults<'_>) -> Option<Status> {
 fn separation(run: &Run, read: &Operation) -> Option<Cause> {
     let (side, until) = (run.sides.of_node(read.node?), read.returned?);
     let is_across = |node: NodeId| run.sides.of_node(node) != side;
-    let write = missed_writes(run, read).find(|write| write.node.is_some_and(is_across))?;
+    let write = run.missed_writes(read, EXAMINED.1).find(|write| write.node.is_some_and(is_across))?;
     run.applied(write, until)
         .all(|(_, node)| is_across(node))
         .then_some(Cause::Separated { write: write.id, read: read.id })
-}
-
-/// Evidence that a write was still on its way to a replica when a stale read began.
-pub(super) fn lag(run: &Run, read: &Operation) -> Option<Cause> {
-    let write = missed_writes(run, read).next()?;
-    let holders: Vec<NodeId> = run.applied(write, read.invoked).map(|(_, node)| node).collect();
-    let trace = run.request_trace(read.id)?;
-    let node = trace.hops.iter().filter_map(|hop| hop.to.node()).find(|node| !holders.contains(node))?;
-    Some(Cause::Lag { write: write.id, read: read.id, node })
 }
 
 /// Says how many of the latest writes had to wait for a slow node, and for how long.
@@ -197,16 +190,6 @@ pub(super) fn unreachable_from(run: &Run, node: NodeId) -> Vec<NodeId> {
     let missing = others
         .filter(|other| other.status != NodeStatus::Up || !run.is_connected(node.into(), other.id.into()));
     missing.map(|other| other.id).collect()
-}
-
-fn missed_writes<'a>(run: &'a Run, read: &'a Operation) -> impl Iterator<Item = &'a Operation> {
-    let earlier = run.session.cluster().history().operations[..read.id.index()].iter().rev();
-    earlier.take(EXAMINED.1).filter(|write| {
-        is_acknowledged(write)
-            && write.call.key() == read.call.key()
-            && write.returned_event < read.invoked_event
-            && run.is_newer(write, read)
-    })
 }
 
 pub(crate) fn crashed_nodes(run: &Run) -> Vec<NodeId> {

@@ -5,14 +5,12 @@ use netsplit_sim::ids::{Endpoint, OpId};
 use netsplit_sim::time::Span;
 
 use super::damage::overwritten;
-use super::faults::lag;
 use super::sharding_code::SHARDING;
 use super::{Status, Tone, texts};
 use crate::map::round_trip::{RoundTrip, Write};
 use crate::state::run::Run;
 use crate::state::run::causes::Subject;
 use crate::state::run::causes::cause::Cause;
-use crate::state::run::causes::stale::StaleCause;
 use crate::units;
 
 /// A shorter wait isn't worth a sentence, even if it is most of a write's latency.
@@ -65,14 +63,11 @@ pub(super) fn steady_state(run: &Run, context: Context, writes: &[Write]) -> Sta
 }
 
 fn why_stale(run: &Run, op: OpId) -> Status {
-    let proven = run.operation(op).and_then(|read| match run.stale_cause(op) {
-        StaleCause::Cache => Some((texts::STALE_FROM_CACHE, Cause::Cached(op))),
-        StaleCause::Script => None,
-        StaleCause::Loss => Some((texts::STALE_FROM_LOSS, Cause::Destroyed(*run.newer_lost_write(read)?))),
-        StaleCause::Lag => Some((texts::STALE_FROM_LAG, lag(run, read)?)),
-    });
-    let (text, cause) = proven.unzip();
-    Status::new(Tone::Stale, text.unwrap_or(texts::STALE_WITHOUT_CAUSE)).because(cause)
+    let cause = run.why_stale(op).map(|(write, miss)| Cause::Missed { write, read: op, miss });
+    match cause.as_ref().map(|cause| run.clause(cause)).filter(|reason| !reason.is_empty()) {
+        Some(reason) => Status::new(Tone::Stale, texts::stale_because(reason)).because(cause),
+        None => Status::new(Tone::Stale, texts::STALE_WITHOUT_CAUSE),
+    }
 }
 
 /// Describes a write that spent most of its time at nodes, so that no round trip limits it.

@@ -136,10 +136,7 @@ texts! {
     modulo_keeps(before, after) = "A key stays only if its hash mod {before} and its hash mod {after} pick the same node.";
 
     // No faults
-    STALE_FROM_LAG = "«Some reads are stale»: writes ⟦are acknowledged before they ⟧reach ⟦every replica⟧⦃some replicas late⦄.";
     STALE_WITHOUT_CAUSE = "«Some reads are stale»: they miss a write that was already acknowledged.";
-    STALE_FROM_LOSS = "«Some reads are stale», because a newer write was lost.";
-    STALE_FROM_CACHE = "«Some reads are stale», because a client’s cache serves them.";
     waits_for_farthest(node, time) = "Every write waits for ⟦the farthest backup, ⟧{node}: a «{time}» round trip.";
     leader_waits_for(role, node, time) = "The {role} waits for {node}: a «{time}» round trip.";
     waits_for_majority(node, time) = "The leader waits for {node}⟦, which completes a majority⟧: a «{time}» round trip.";

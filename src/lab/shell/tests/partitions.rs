@@ -102,14 +102,12 @@ fn the_list_stays_after_the_repair() {
     assert_eq!(stage.cards.iter().map(|card| card.side).collect::<Vec<_>>(), [0, 1, 1].map(Some));
     let coming = lost_writes::list(&mut lab.workspace, Side::A, false).expect("there are two primaries");
     assert!(coming.title.ends_with("writes will be lost"), "{}", coming.title);
-    let (who, values) = coming.list(lab.run(Side::A))[0].1[0].clone();
+    let (who, values) = coming.list[0].1[0].clone();
     assert_eq!((&who[..3], values.split(", ").count()), ("Ada", coming.count));
     heal_and_demote(&mut lab);
     play_on(&mut lab, 3_000);
     let lost = lost_writes::list(&mut lab.workspace, Side::A, false).expect("they stay lost");
-    assert!(
-        lost.title.ends_with("writes lost") && lost.list(lab.run(Side::A))[0].1[0].1.starts_with(&values)
-    );
+    assert!(lost.title.ends_with("writes lost") && lost.list[0].1[0].1.starts_with(&values));
     lab.apply(|lab| lab.teach.present.start(&mut lab.workspace));
     assert!(lost_writes::list(&mut lab.workspace, Side::A, false).is_none(), "the class guesses first");
 }

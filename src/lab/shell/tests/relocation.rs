@@ -276,7 +276,4 @@ fn the_only_link_between_two_sites_is_cut_and_not_partitioned() {
     play_on(&mut lab, 500);
     assert_eq!(flags(&mut lab), ["Cut Paris–Tokyo"]);
     assert_eq!(marks(&lab), ["cut Paris–Tokyo"]);
-    let run = lab.run(Side::A);
-    let fault = run.fault_of_step(&run.session.scenario().script[0]).expect("it is a fault");
-    assert!(fault.text.contains("Paris–Tokyo") && !fault.text.contains("partition"), "{}", fault.text);
 }

@@ -242,7 +242,7 @@ fn the_map_and_why_claim_only_what_the_run_proves() {
     lab.apply(|lab| lab.explain.stepper.open(&mut lab.workspace, Side::A, subject));
     settle(&mut lab);
     let explanation = explanation(&mut lab).expect("it is open");
-    assert!(explanation.bars.iter().any(|bar| bar.text.contains("is cut")), "{explanation:?}");
+    assert!(explanation.bars.iter().any(|bar| bar.step.text.starts_with("Cut ")), "{explanation:?}");
 
     // This script keeps its data in a variable, so the simulator sees no replica at all.
     let hidden = COPIES_ONCE

@@ -108,30 +108,12 @@ impl Run {
             return self.session.describe_step_with(change.step, &self.map_names());
         }
         let placed = self.session.scenario().placed_after(change.step);
-        let (step, mut names) = (&placed.script[change.step], self.names_before(change));
+        let (step, then) = (&placed.script[change.step], self.moment_after(change.first_step, change.from));
         // A site's only node goes by the site's name, unless it is leaving that site.
-        if !matches!(step.action, StepAction::Do(Action::Relocate(..))) {
-            for node in &self.frame.nodes {
-                names.nodes[node.id.index()] = names.place(&placed, node.id.into()).to_owned();
-            }
-        }
+        let is_relocation = matches!(step.action, StepAction::Do(Action::Relocate(..)));
+        let names = if is_relocation { then.own_names().clone() } else { then.map_names() };
         self.describe_gesture(&placed, &names, step, change.first_step != change.step)
             .unwrap_or_else(|| describe::step(&names, self.session.about(), &step.action, Phrasing::Past))
-    }
-
-    /// The map renames a site that is moved to another city.
-    fn names_before(&self, change: Change) -> Names {
-        let mut names = self.session.names().clone();
-        let mut renamed = Vec::new();
-        for step in self.session.scenario().script[..change.first_step].iter().rev() {
-            if let StepAction::Do(Action::Site(site, SiteAction::Move(to))) = step.action
-                && !renamed.contains(&site)
-            {
-                names.sites[site.index()] = self.site_name(site, to);
-                renamed.push(site);
-            }
-        }
-        names
     }
 
     /// `None` where the step's own description says what the user did.

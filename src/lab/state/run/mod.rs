@@ -11,6 +11,7 @@ pub mod large_cluster;
 pub(crate) mod load_view;
 pub mod markers;
 pub mod messages;
+pub(crate) mod moment;
 pub(crate) mod partition;
 mod presence;
 pub(crate) mod projection;

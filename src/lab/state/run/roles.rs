@@ -35,4 +35,8 @@ impl Roles {
     pub(crate) fn note(&self, note: u8) -> Option<NoteRole> {
         *self.notes.get(usize::from(note))?
     }
+
+    pub(crate) fn is_takeover(&self, note: u8) -> bool {
+        self.note(note) == Some(NoteRole::TookOver)
+    }
 }

@@ -19,7 +19,7 @@ pub(crate) const SAME_CITY_KM: f64 = 500.0;
 const NEAR_KM: f64 = 1_500.0;
 
 /// The site of an absent node or client in [`Run::placed`].
-const NOWHERE: SiteId = SiteId(u16::MAX);
+pub(super) const NOWHERE: SiteId = SiteId(u16::MAX);
 
 impl Run {
     pub fn has_sites(&self) -> bool {

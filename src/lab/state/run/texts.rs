@@ -46,6 +46,9 @@ texts! {
     asked_to_buy(name, seat) = "asked {name} to buy {seat}";
     asked_to_look(name, seat) = "asked {name} to look at {seat}";
     DELETED = "deleted";
+    NO_VALUE = "no value";
+    many_values(count) = "{count} values";
+    AND = "and";
     FREE = "free";
     SOLD = "sold";
     BOUGHT_IT = "bought it";

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::state::run::account::Consequence;
 use crate::state::run::account::clients::Trouble;
-use crate::state::run::causes::stale::StaleCause;
+use crate::state::run::causes::stale::Miss;
 use crate::state::run::script::budget;
 use crate::state::run::{Accuracy, Run};
 
@@ -164,9 +164,20 @@ impl Screen {
     }
 }
 
+/// The causes of stale reads that are a design's own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum StaleCause {
+    Cache,
+    Lag,
+}
+
 fn stale_cause(run: &Run, requests: &[Request]) -> Option<StaleCause> {
     let mut stale = requests.iter().filter(|request| is_stale(request));
-    let cause = |read: &Request| read.forged.is_none().then(|| run.stale_cause(read.op));
+    let cause = |read: &Request| match run.why_stale(read.op)? {
+        (_, Miss::Cached) => Some(StaleCause::Cache),
+        (_, Miss::Lag(_)) => Some(StaleCause::Lag),
+        _ => None,
+    };
     let first = cause(stale.next()?)?;
     stale.all(|read| cause(read) == Some(first)).then_some(first)
 }

@@ -12,13 +12,12 @@ use netsplit_sim::sites::SiteAction;
 use netsplit_test_seeds::{runs_all_seeds, scaled};
 
 use super::*;
+use crate::explain::finding::Finding;
+use crate::explain::finding::bars::Look;
 use crate::explain::stepper::tests::explanation;
-use crate::explain::why::bars::Look;
-use crate::explain::why::explanation::Explanation;
 use crate::map::picture::{Cut, FaultKind, MapPicture};
 use crate::state::page::emphasis::plain;
 use crate::state::run::causes::Subject;
-use crate::state::run::causes::steps::is_command;
 
 const FRAME_MS: u32 = 100;
 
@@ -32,7 +31,8 @@ fn expected(step: &Step, map: &MapPicture) -> Option<(&'static str, &'static [&'
         StepAction::SetNetwork { quality } | StepAction::SetLink { quality, .. } => {
             let is_worse =
                 [quality.loss, quality.duplicate, quality.reorder].iter().any(|one| *one > Some(0.0));
-            return is_worse.then(|| ("network", &["of messages"][..], has_tag(FaultKind::Network)));
+            return is_worse
+                .then(|| ("network", &["loss", "duplicated", "reordered"][..], has_tag(FaultKind::Network)));
         }
         _ => return None,
     };
@@ -40,27 +40,29 @@ fn expected(step: &Step, map: &MapPicture) -> Option<(&'static str, &'static [&'
         Action::Cut(..)
         | Action::CutOneWay(..)
         | Action::Isolate(_)
-        | Action::Site(_, SiteAction::CutOff) => ("cut", &["is cut", "is isolated"], is_cut),
-        Action::Partition(groups) if groups.len() > 1 => ("cut", &["partition"], is_cut),
+        | Action::Site(_, SiteAction::CutOff) => ("cut", &["Cut", "cut off", "Isolated"], is_cut),
+        Action::Partition(groups) if groups.len() > 1 => {
+            ("cut", &["partition", "Cut", "cut off", "split"], is_cut)
+        }
         Action::Crash(_) | Action::Site(_, SiteAction::Lose) => {
-            ("crash", &["is down"], has_node(Status::Down))
+            ("crash", &["crashed", "Crashed"], has_node(Status::Down))
         }
         Action::CrashUnsynced(_) => ("crash", &["unflushed"], has_tag(FaultKind::Disk)),
-        Action::Wipe(_) => ("wipe", &["disk is wiped"], has_tag(FaultKind::Disk)),
-        Action::Pause(_) => ("pause", &["is paused"], has_node(Status::Paused)),
-        Action::Slow(_, 2..) => ("slow", &["times slower"], has_tag(FaultKind::Slow)),
+        Action::Wipe(_) => ("wipe", &["lost its disk"], has_tag(FaultKind::Disk)),
+        Action::Pause(_) => ("pause", &["paused"], has_node(Status::Paused)),
+        Action::Slow(_, 2..) => ("slow", &["Slowed"], has_tag(FaultKind::Slow)),
         Action::SetClock(_, 0, 0) => return None,
-        Action::SetClock(..) => ("clock", &["clock is", "clock runs"], has_tag(FaultKind::Clock)),
-        Action::Lie(_, Some(_)) => ("byzantine", &["is Byzantine"], has_tag(FaultKind::Byzantine)),
+        Action::SetClock(..) => ("clock", &["clock"], has_tag(FaultKind::Clock)),
+        Action::Lie(_, Some(_)) => ("byzantine", &["Byzantine"], has_tag(FaultKind::Byzantine)),
         Action::DropMessage(_) | Action::DuplicateMessage(_) | Action::HoldMessage(_) => {
-            ("message", &["message from"], has_tag(FaultKind::Network))
+            ("message", &[" from "], has_tag(FaultKind::Network))
         }
         _ => return None,
     })
 }
 
 /// Replays a failure to its end, and checks everything that holds for any failure. Also returns the names of its faults.
-fn replayed(lab: &mut Lab, found: &Counterexample) -> (Explanation, BTreeSet<&'static str>) {
+fn replayed(lab: &mut Lab, found: &Counterexample) -> (Finding, BTreeSet<&'static str>) {
     let shared = link::decode(&found.link).expect("the link is valid");
     let (script, about) = (&shared.scenario.script, format!("{:?}, {found:?}", shared.scenario.protocol));
     lab.apply(Lab::replay_failure);
@@ -73,7 +75,7 @@ fn replayed(lab: &mut Lab, found: &Counterexample) -> (Explanation, BTreeSet<&'s
         let is_drawn =
             |step: &Step| step.at <= now && expected(step, &map).is_some_and(|(.., is_drawn)| is_drawn);
         drawn.extend((0..script.len()).filter(|index| is_drawn(&script[*index])));
-        shown.extend(lab.explain.stepper.current().map(|(sequence, index)| sequence.stops[index].step.at));
+        shown.extend(lab.explain.stepper.current().map(|(finding, index)| finding.steps[index].at));
         lab.tick(FRAME_MS.into(), &mut || true);
         real_ms += FRAME_MS;
         assert!(real_ms < 60_000, "the replay doesn't end: {about}");
@@ -97,7 +99,7 @@ fn replayed(lab: &mut Lab, found: &Counterexample) -> (Explanation, BTreeSet<&'s
             found.steps,
             plain(&why.title)
         );
-        why.bars.iter().for_each(|bar| println!("    {}: {}", bar.who, plain(&bar.text)));
+        why.bars.iter().for_each(|bar| println!("    {}", plain(&bar.step.text)));
         println!("  {} | {}", plain(&why.says), why.terms);
     }
     let about = format!("{about}\n{why:?}");
@@ -117,7 +119,7 @@ fn replayed(lab: &mut Lab, found: &Counterexample) -> (Explanation, BTreeSet<&'s
         let mut bars = why.bars.iter().filter(|bar| bar.look == Look::Fault && bar.from == step.at);
         if let Some((kind, words, is_drawn)) = expected(step, &map) {
             assert!(
-                bars.any(|bar| words.iter().any(|word| bar.text.contains(word))),
+                bars.any(|bar| words.iter().any(|word| bar.step.text.contains(word))),
                 "{step:?} has no bar: {about}"
             );
             // The replay ends at the last step, so a fault at that very moment isn't seen while it plays.
@@ -127,7 +129,7 @@ fn replayed(lab: &mut Lab, found: &Counterexample) -> (Explanation, BTreeSet<&'s
             assert!(is_brief || is_drawn || drawn.contains(&index), "the map doesn't show {step:?}: {about}");
             kinds.insert(kind);
         } else if matches!(step.action, StepAction::Command { .. }) {
-            assert!(is_command(step) && bars.any(|bar| bar.who == "Operator"), "{about}");
+            assert!(bars.next().is_some(), "{about}");
             kinds.insert("command");
         }
     }
@@ -169,7 +171,7 @@ fn the_examples_failures_name_their_causes() {
         ("quorum-of-three", "no-lost-writes", "all", "so last-write-wins kept"),
         ("cassandra", "no-lost-writes", "clocks", "so last-write-wins kept"),
         ("quorum-of-three", "converges", "partitions", "nothing brings the two replicas back in sync"),
-        ("answer-first", "linearizable", "all", "hadn’t applied the write"),
+        ("answer-first", "linearizable", "all", "served the read"),
         ("answer-first", "converges", "all", "nothing brings the two replicas back in sync"),
         ("two-primaries", "linearizable", "partitions", "kept serving reads"),
         ("two-primaries", "no-lost-writes", "crashes", "primary"),
@@ -177,9 +179,9 @@ fn the_examples_failures_name_their_causes() {
         ("first-one-fails", "linearizable", "all", "primary"),
         ("three-cities", "linearizable", "wipes", "disk was wiped"),
         ("three-cities", "linearizable", "byzantine", "Byzantine"),
-        ("mysql", "linearizable", "all", "hadn’t applied the write"),
+        ("mysql", "linearizable", "all", "n2 missed the write while it was cut off from n1"),
         ("redis", "linearizable", "all", "The old primary, n1, kept serving reads"),
-        ("postgresql", "linearizable", "all", "served by db2"),
+        ("postgresql", "linearizable", "all", "db2 served"),
         ("across-an-ocean", "linearizable", "all", "The old primary, n1, committed"),
         ("retry-storm", "no-lost-writes", "all", "n2 became primary before"),
         ("three-shards", "no-lost-writes", "wipes", "disk was wiped"),
@@ -214,7 +216,8 @@ fn a_skewed_clock_is_the_first_bar_and_the_later_write_is_discarded() {
     let looks: Vec<Look> = why.bars.iter().map(|bar| bar.look).collect();
     assert_eq!(looks, [Look::Fault, Look::Plain, Look::Lost, Look::Stale], "{why:?}");
     let tag = lab.picture(Side::A).faults.pop().expect("the clock is on the map");
-    assert_eq!(plain(&why.bars[0].text), format!("{}’s {}", tag.on, tag.text.replace("clock", "clock is")));
+    let text = &why.bars[0].step.text;
+    assert!(text.contains(&tag.on) && text.ends_with(tag.text.trim_start_matches("clock")), "{text}");
     assert!(found.steps[0].1.ends_with(tag.text.trim_start_matches("clock")), "{found:?}");
 
     // The Consistency meter counts the same read as stale, and leads to the same explanation.

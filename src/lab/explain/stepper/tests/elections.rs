@@ -127,10 +127,10 @@ fn a_stale_read_has_steps_without_a_fault() {
     let steps = listed(&lab);
     assert!(
         steps.len() == 3
-            && [" writes ", "lag", "stale"].iter().zip(&steps).all(|(word, step)| step.contains(word)),
+            && ["acknowledged", "lag", "stale"].iter().zip(&steps).all(|(word, step)| step.contains(word)),
         "{steps:?}"
     );
-    assert!(headline(&mut lab).contains(" writes "), "it opens at the first step");
+    assert!(headline(&mut lab).contains("acknowledged"), "it opens at the first step");
     assert!(go_to(&mut lab, "stale").contains("The read began"));
     check_steps(&mut lab);
 }

@@ -1,5 +1,6 @@
 //! Tests of the stepper. This file has the shared helpers.
 
+mod cases;
 mod elections;
 pub(crate) mod rules;
 mod sharing;
@@ -9,7 +10,7 @@ mod values;
 use netsplit_scenario::format::text;
 
 use super::Start;
-use crate::explain::why::explanation::Explanation;
+use crate::explain::finding::Finding;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, settle};
 use crate::state::geometry::Size;
@@ -21,19 +22,17 @@ const RAFT: &str =
 const CRASH: &str = "{ at = '5s', action = 'crash', node = 'n2' }";
 
 /// The explanation in the open stepper.
-pub(crate) fn explanation(lab: &mut Lab) -> Option<Explanation> {
+pub(crate) fn explanation(lab: &mut Lab) -> Option<Finding> {
     settle(lab);
-    Some(lab.explain.stepper.current()?.0.answer.as_ref()?.explanation.clone())
+    lab.explain
+        .stepper
+        .current()
+        .map(|(finding, _)| finding.clone())
+        .filter(|finding| finding.subject.is_some())
 }
 
 pub(crate) fn go_to_answer(lab: &mut Lab) {
-    let index = lab
-        .explain
-        .stepper
-        .current()
-        .and_then(|(sequence, _)| sequence.answer.as_ref())
-        .expect("it has one")
-        .stop;
+    let index = lab.explain.stepper.current().and_then(|(finding, _)| finding.answer).expect("it has one");
     does(lab, |lab| lab.explain.stepper.go_to(&mut lab.workspace, index));
 }
 
@@ -87,13 +86,13 @@ fn press_why(lab: &mut Lab) {
 }
 
 fn listed(lab: &Lab) -> Vec<String> {
-    let stops = &lab.explain.stepper.current().expect("it is open").0.stops;
-    stops.iter().map(|stop| format!("{} {}", plain(&stop.step.text), stop.time)).collect()
+    let stops = &lab.explain.stepper.current().expect("it is open").0.steps;
+    stops.iter().map(|stop| format!("{} {}", plain(&stop.text), stop.detail.time)).collect()
 }
 
 fn headline(lab: &mut Lab) -> String {
-    let (sequence, index) = lab.explain.stepper.current().expect("it is open");
-    plain(&format!("{} {}", sequence.stops[index].lead.clone(), lab.step_reason()))
+    let (finding, index) = lab.explain.stepper.current().expect("it is open");
+    plain(&format!("{} {}", finding.steps[index].detail.lead, finding.steps[index].detail.reason))
 }
 
 /// Goes to the first step with these words, and returns its headline.

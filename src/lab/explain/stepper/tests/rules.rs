@@ -5,8 +5,8 @@ use netsplit_sim::ids::{EventId, NodeId};
 use netsplit_sim::time::Span;
 use netsplit_sim::trace::{Event, EventKind};
 
+use crate::explain::finding::step::Fact;
 use crate::explain::stepper::can_go_back;
-use crate::explain::story::step::Kind;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::settle;
 use crate::state::run::Run;
@@ -38,31 +38,23 @@ fn recount(run: &Run, winner: NodeId, takeover: EventId) -> Vec<NodeId> {
 /// Returns the number of won elections that it has checked. It leaves the stepper at its last step.
 pub(crate) fn check_steps(lab: &mut Lab) -> usize {
     settle(lab);
-    let Some((sequence, _)) = lab.explain.stepper.current().filter(|_| can_go_back(&lab.workspace)) else {
+    let Some((finding, _)) = lab.explain.stepper.current().filter(|_| can_go_back(&lab.workspace)) else {
         return 0;
     };
-    let (stops, end) = (sequence.stops.clone(), lab.explain.stepper.open.as_ref().unwrap().end);
-    assert!(stops.is_sorted_by_key(|stop| stop.step.at), "{stops:#?}");
-    assert!(
-        sequence
-            .answer
-            .iter()
-            .flat_map(|one| one.numbers.iter().flatten())
-            .all(|number| *number <= stops.len())
-    );
-    let bars: Vec<_> = (0..stops.len()).filter_map(|index| sequence.pause_at(index).cloned()).collect();
+    let (stops, end) = (finding.steps.clone(), lab.explain.stepper.open.as_ref().unwrap().end);
+    assert!(stops.is_sorted_by_key(|stop| stop.at), "{stops:#?}");
+    let bars: Vec<_> = (0..stops.len()).filter_map(|index| finding.pause_at(index).cloned()).collect();
     let mut elections = 0;
-    for (index, stop) in stops.iter().enumerate().filter(|(_, stop)| !stop.is_folded) {
+    for (index, stop) in stops.iter().enumerate().filter(|(_, stop)| !stop.detail.is_folded) {
         lab.apply(|lab| lab.explain.stepper.go_to(&mut lab.workspace, index));
         settle(lab);
-        let (step, has_reason, run) = (&stop.step, !lab.step_reason().is_empty(), lab.run(Side::A));
-        assert!(run.session.now() == step.at && step.number == index + 1 && has_reason, "{stop:#?}");
-        // A loss is known only once its write has been acknowledged, and a state is described at the end.
-        let is_timed = |event| run.time_of(event) == step.at || matches!(step.kind, Kind::Lost(..));
-        assert!(step.at == end || step.event.is_some_and(is_timed), "{stop:#?}");
+        let (step, run) = (stop, lab.run(Side::A));
+        assert!(run.session.now() == step.at && step.number == index + 1, "{stop:#?}");
+        // A loss is known only once its write has been acknowledged.
+        let is_timed = |event| run.time_of(event) == step.at || matches!(step.fact, Fact::Lost(_));
+        assert!(step.event.is_none_or(is_timed), "{stop:#?}");
         let picture = lab.picture(Side::A);
-        let (Kind::TookOver(Some(_)), Some(winner)) = (step.kind, step.place.and_then(|place| place.node()))
-        else {
+        let (Fact::TookOver(Some(_)), Some(winner)) = (&step.fact, step.node()) else {
             continue;
         };
         if picture.is_tiled || lab.explain.follow.is_open() {
@@ -90,8 +82,8 @@ pub(crate) fn check_steps(lab: &mut Lab) -> usize {
     lab.run_mut(Side::A).seek(end, u64::MAX);
     lab.apply(|lab| lab.workspace.refresh(Side::A));
     for bar in bars {
-        let (from, total) = (stops[bar.first - 1].step.at, bar.parts.iter().map(|part| part.length.0).sum());
-        let mut pauses = lab.run(Side::A).pauses_since(stops[0].step.at).into_iter();
+        let (from, total) = (stops[bar.first - 1].at, bar.parts.iter().map(|part| part.length.0).sum());
+        let mut pauses = lab.run(Side::A).pauses_since(stops[0].at).into_iter();
         assert!(
             pauses
                 .any(|pause| (pause.scope, pause.from, pause.length) == (Scope::Cluster, from, Span(total))),
@@ -100,7 +92,7 @@ pub(crate) fn check_steps(lab: &mut Lab) -> usize {
         let mut at = from;
         for part in &bar.parts {
             at += part.length;
-            assert_eq!(at, part.until.map_or(end, |number| stops[number - 1].step.at), "{bar:#?}");
+            assert_eq!(at, part.until.map_or(end, |number| stops[number - 1].at), "{bar:#?}");
         }
     }
     lab.apply(|lab| lab.explain.stepper.go_to(&mut lab.workspace, current));

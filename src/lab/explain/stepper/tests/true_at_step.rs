@@ -17,8 +17,8 @@ fn a_timeout_and_its_number_are_on_its_own_node_of_a_shared_card() {
     play_on(&mut lab, 4_000);
     press_why(&mut lab);
     go_to(&mut lab, "timed out");
-    let (picture, (sequence, index)) = (lab.picture(Side::A), lab.explain.stepper.current().unwrap());
-    let own = sequence.stops[index].step.place.unwrap().node().unwrap();
+    let (picture, (finding, index)) = (lab.picture(Side::A), lab.explain.stepper.current().unwrap());
+    let own = finding.steps[index].node().unwrap();
     let timed_out =
         picture.nodes.iter().filter(|mark| [&mark.label, &mark.badge].contains(&&"timed out".to_owned()));
     assert_eq!(
@@ -28,7 +28,7 @@ fn a_timeout_and_its_number_are_on_its_own_node_of_a_shared_card() {
     for number in &picture.steps {
         let distance = |node: &NodeId| picture.nodes[node.index()].endpoint.at.distance(number.at);
         let nearest = (0..5).map(NodeId).min_by(|a, b| distance(a).total_cmp(&distance(b)));
-        assert_eq!(nearest.map(Into::into), sequence.stops[number.number - 1].step.place);
+        assert_eq!(nearest, finding.steps[number.number - 1].node());
     }
 }
 

@@ -8,7 +8,7 @@ use netsplit_sim::sites::SiteAction;
 use netsplit_sim::trace::EventKind;
 
 use super::*;
-use crate::explain::stepper::focus::Focus;
+use crate::explain::finding::focus::Focus;
 use crate::map::picture::MapPicture;
 use crate::map::picture::values::ArrowKind;
 use crate::state::geometry::Point;
@@ -136,10 +136,11 @@ fn in_every_mode_a_step_shows_the_replicas_values_and_only_its_own_requests() {
             };
             let key = lab.run(Side::A).operation(op).unwrap().call.key();
             explain(&mut lab, subject);
-            for (index, stop) in lab.explain.stepper.current().unwrap().0.stops.clone().iter().enumerate() {
-                let Some(focus) = &stop.focus else { continue };
+            for (index, stop) in lab.explain.stepper.current().unwrap().0.steps.clone().iter().enumerate() {
+                let Some(focus) = &stop.detail.focus else { continue };
                 does(&mut lab, |lab| lab.explain.stepper.go_to(&mut lab.workspace, index));
-                let (picture, case) = (lab.picture(Side::A), format!("{mode}, {subject:?}: {}", stop.lead));
+                let (picture, case) =
+                    (lab.picture(Side::A), format!("{mode}, {subject:?}: {}", stop.detail.lead));
                 assert!(
                     picture.hides_messages && picture.clients.iter().all(|one| one.latency.is_empty()),
                     "{case}"
@@ -166,11 +167,11 @@ fn a_stale_read_shows_the_write_then_who_lacks_it_and_then_the_read() {
     let subject @ Subject::StaleRead(op) = anomalies(&mut lab)[0] else { panic!("no read is stale") };
     let read = *lab.run(Side::A).operation(op).unwrap();
     explain(&mut lab, subject);
-    let write = lab.explain.stepper.current().unwrap().0.stops[0].focus.as_ref().unwrap().drawn[0];
+    let write = lab.explain.stepper.current().unwrap().0.steps[0].detail.focus.as_ref().unwrap().drawn[0];
     let (value, writer) =
         (written(lab.run(Side::A), write), lab.run(Side::A).operation(write).unwrap().client);
 
-    go_to(&mut lab, " writes ");
+    go_to(&mut lab, "acknowledged");
     let picture = lab.picture(Side::A);
     let mark = &picture.clients[writer.index()];
     assert_eq!((mark.label.as_str(), &mark.tiles[0].text), ("wrote", &value));

@@ -13,9 +13,9 @@ use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
 use super::{link, open};
+use crate::explain::finding::step::Step;
 use crate::explain::stepper::Start;
 use crate::explain::stepper::tests::rules::check_steps;
-use crate::explain::story::step::Step;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, settle};
 use crate::state::page::emphasis::plain;

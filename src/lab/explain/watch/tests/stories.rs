@@ -55,7 +55,10 @@ fn a_session_token_lets_a_client_read_its_own_write() {
     assert!(!lab.clock().playing);
     assert_eq!(replicas(&lab), ["newest 2", "newest 2", "old 1"]);
     read(&mut lab, CHIE);
-    assert_eq!(caption(&mut lab), "Chie wrote 2, but then read 1. Tokyo served the read without that write.");
+    assert_eq!(
+        caption(&mut lab),
+        "Chie wrote 2, but then read 1. Tokyo served the read before the write had reached it."
+    );
     assert_eq!(strip(&mut lab)[2], "Tokyo: plain 1, old 1");
     let arrows = lab.picture(Side::A).value_arrows;
     let count = |kind| arrows.iter().filter(|arrow| arrow.kind == kind).count();

@@ -7,7 +7,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::protocol::Range;
 
-use super::Explanation;
+use super::Finding;
 use super::Necessity;
 use super::Subject;
 use super::{
@@ -21,11 +21,11 @@ use crate::shell::tests::driver::Driver;
 use crate::shell::tests::play_on;
 use crate::state::run::side::Side;
 
-fn explain(lab: &mut Lab, subject: Subject) -> Explanation {
+fn explain(lab: &mut Lab, subject: Subject) -> Finding {
     lab.explain.why.explain(&mut lab.workspace.runs[Side::A], Side::A, subject).expect("it is explained")
 }
 
-fn explain_status(lab: &mut Lab) -> Explanation {
+fn explain_status(lab: &mut Lab) -> Finding {
     let subject = lab.status(Side::A).and_then(|status| status.why).expect("it has a button");
     explain(lab, subject)
 }
@@ -78,8 +78,8 @@ fn a_primary_whose_acknowledgements_are_lost_is_the_one_that_waits() {
     let op = latest_unserved(&lab, "Ada");
     let why = explain(&mut lab, Subject::Unserved(op));
     assert!(why.says.contains("Tokyo’s responses can’t reach Ashburn"), "{}", why.says);
-    assert_eq!(bars(&why)[0], "Fault: The link from Tokyo to Ashburn is cut one way");
-    assert_eq!(bars(&why)[2], "Ashburn: waits for Tokyo");
+    assert_eq!(bars(&why)[0], "Cut the link from Tokyo to Ashburn, one way only");
+    assert_eq!(bars(&why)[2], "Ashburn waits for Tokyo");
 }
 
 #[test]

@@ -5,7 +5,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId, SiteId};
 use netsplit_sim::sites::SiteAction;
 
-use crate::explain::why::bars::Look;
+use crate::explain::finding::bars::Look;
 use crate::map::health::Trouble;
 use crate::map::health::tests::running;
 use crate::results::meters::with_meters;
@@ -81,10 +81,14 @@ fn why_says_which_faults_took_the_shard_down_and_why_one_replica_is_not_enough()
         .apply(|lab| lab.explain.why.explain(&mut lab.workspace.runs[Side::A], Side::A, subject))
         .expect("it explains");
     assert_eq!(why.title, "Shard B is unavailable, with its 12 keys");
-    let bars: Vec<(Look, &str)> = why.bars.iter().map(|bar| (bar.look, bar.text.as_str())).collect();
+    let bars: Vec<(Look, &str)> = why.bars.iter().map(|bar| (bar.look, bar.step.text.as_str())).collect();
     assert_eq!(
         bars,
-        [(Look::Fault, "n1 is down"), (Look::Fault, "n2 is down"), (Look::Failed, "serves no requests")]
+        [
+            (Look::Fault, "n1 «crashed»"),
+            (Look::Fault, "n2 «crashed»"),
+            (Look::Failed, "Shard B serves no requests")
+        ]
     );
     assert!(why.says.contains("2 of its 3 replicas") && why.says.contains("n9 can’t tell"), "{}", why.says);
 }

@@ -8,6 +8,7 @@ use netsplit_sim::reasons::Reason;
 
 use super::faults::Fault;
 use super::losses::Failover;
+use super::stale::Miss;
 
 /// States are those at the playhead. In the explanation of a request, they are those that its messages met.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,14 +46,12 @@ pub enum Cause {
         write: OpId,
         read: OpId,
     },
-    /// The write was acknowledged before the read began, and this node hadn't applied it by then.
-    Lag {
+    /// The write was acknowledged before the read began, but the read didn't see it.
+    Missed {
         write: OpId,
         read: OpId,
-        node: NodeId,
+        miss: Miss,
     },
-    /// The read came from its client's cache.
-    Cached(OpId),
     /// The write was lost in this failover.
     Failover(OpId, Failover),
     /// The last replica of the write was destroyed in another way.

@@ -97,13 +97,12 @@ impl Run {
                 Some(fault) => texts::missed_data(fault.in_the_past(), self.node_name(one.new), role),
                 None => texts::lagged(self.node_name(one.new), role),
             },
+            Cause::Missed { miss, .. } => self.summarise_miss(miss).unwrap_or_default(),
             Cause::Destroyed(lost) => self.loss_reason(lost),
             Cause::TookOver(node) => texts::has_taken_over(self.node_name(*node), role),
             Cause::Leaderless(_)
             | Cause::Shard(_)
             | Cause::Separated { .. }
-            | Cause::Lag { .. }
-            | Cause::Cached(_)
             | Cause::Lacks(..)
             | Cause::Concurrent { .. } => String::new(),
         }

@@ -14,7 +14,6 @@ use super::clauses::in_brackets;
 use super::texts;
 use crate::describe::Names;
 use crate::state::run::Run;
-use crate::units;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
@@ -182,29 +181,16 @@ impl Run {
 
     /// The names of all endpoints as [`Self::place_name`] gives them.
     pub(crate) fn map_names(&self) -> Names {
-        let mut names = self.names.clone();
-        for node in &self.frame.nodes {
-            self.place_name(node.id.into()).clone_into(&mut names.nodes[node.id.index()]);
-        }
-        names
+        self.at_playhead().map_names()
     }
 
-    /// The site that consists of exactly these nodes.
     pub(super) fn whole_site(&self, nodes: &[NodeId]) -> Option<SiteId> {
-        let site = self.site_of((*nodes.first()?).into())?;
-        self.placed().nodes_at(site).eq(nodes.iter().copied()).then_some(site)
+        self.at_playhead().whole_site(nodes)
     }
 
-    /// One or two names, a site, or a count: short enough for the headline.
+    /// See [`Moment::names`](crate::state::run::moment::Moment::names).
     pub(crate) fn place_names(&self, nodes: &[NodeId]) -> String {
-        match (nodes, self.whole_site(nodes)) {
-            (_, Some(site)) => self.names.site(site).to_owned(),
-            ([one], _) => self.place_name((*one).into()).to_owned(),
-            ([one, other], _) => {
-                texts::both(self.place_name((*one).into()), self.place_name((*other).into()))
-            }
-            _ => units::count(nodes.len() as u64, texts::NODE),
-        }
+        self.at_playhead().names(nodes)
     }
 
     /// Whether a partition is more than the cut of the link between two sites.

@@ -60,22 +60,6 @@ texts! {
     is_cut_one_way(from, to) = "⟦The link from ⟧{from} to {to} is cut⟦ one way⟧";
     partition_separates(one, other) = "A partition separates {one} from {other}";
     is_split(parts) = "The network is split into {parts} parts";
-    loses_unflushed(node) = "{node} loses its unflushed writes and is down";
-    crashes_without_persistence(node) = "{node} crashes and loses its data⟦, because it has no persistence⟧";
-    disk_is_wiped(node) = "{node}’s disk is wiped";
-    is_byzantine_and(node, how) = "{node} is Byzantine⟦ (it {how})⟧";
-    is_slower(node, times) = "{node} is {times} times slower";
-    lasting(time) = "⟦ for {time}⟧";
-    message_is(kind, from, to, what) = "One {kind} message from {from} to {to} is {what}";
-    DROPPED = "dropped";
-    DUPLICATED = "duplicated";
-    DELAYED = "delayed";
-    mistreats(who, what, percent) = "{who} {what} {percent} of messages";
-    THE_NETWORK = "The network";
-    the_link(one, other) = "The link {one}–{other}";
-    DROPS = "drops";
-    DUPLICATES = "duplicates";
-    REORDERS = "reorders";
 
     clock_of(node, error) = "{node}’s clock {error}";
     is(offset) = "is {offset}";
@@ -87,6 +71,29 @@ texts! {
     ppm(parts) = "{parts} ppm";
 
     // Flags on the meters. Where there is little room, only the first word is shown.
+
+    // Why a request didn't see a write: a sentence about one request, and a clause about many.
+    CACHE_ASKS_NO_REPLICA = "The client’s cache served the read, and it asks no replica until the entry expires.";
+    A_CACHE_SERVES = "a client’s cache serves them";
+    write_was_lost(reason) = "That write was lost, because {reason}.";
+    NEWER_WRITE_WAS_LOST = "a newer write was lost";
+    forgot_after_wipe(node) = "{node} lost the write when its disk was wiped, and then served the read without it.";
+    lost_a_write_in_wipe(node) = "{node}’s disk was wiped";
+    old_leader_took_write(role, old, new) = "The old {role}, {old}, committed the write after {new} had replaced it, so {new} didn’t have it.";
+    took_over_without_write(new, role) = "{new} became {role} before the write had been replicated to it.";
+    took_over_after_fault(fault, new, role) = "{fault}, so {new} became {role} without the write.";
+    new_leader_lacks(role, node) = "the new {role}⟦, {node},⟧ lacks a write";
+    old_leader_served_read(role, old, new) = "The old {role}, {old}, kept serving reads after {new} had replaced it and accepted the write.";
+    old_leader_serves(role, node) = "the old {role}⟦, {node},⟧ kept serving them";
+    missed_the_write(node, when) = "{node} missed the write {when}.";
+    missed_a_write(node, when) = "{node} missed a write⟦ {when}⟧";
+    while_cut_off_from(node) = "while it was cut off from {node}";
+    WHILE_DOWN = "while it was down";
+    WHILE_OVERLOADED = "while it was overloaded";
+    when_dropped(node) = "when a message from {node} was dropped";
+    not_reached_yet(node) = "{node} served the read before the write had reached it.";
+    WRITES_ARRIVE_LATE = "writes ⟦are acknowledged before they ⟧reach ⟦every replica⟧⦃some replicas late⦄";
+    lacked_the_write(node) = "{node} served the read without that write.";
 
     // Why a request isn't served
     CANT_REACH = "can’t reach";

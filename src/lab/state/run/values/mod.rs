@@ -172,9 +172,33 @@ impl Run {
         self.session.setup().clients.get(client.index()).is_some_and(|client| client.cache > Span::ZERO)
     }
 
-    /// A value of the watched key in as few letters as possible. In a ticket shop, it is the seat's owner.
+    pub(crate) fn is_watching(&self, key: Key) -> bool {
+        self.is_watched && self.values.as_ref().is_some_and(|values| values.history.key == key)
+    }
+
     pub(crate) fn value_text(&self, values: &Values, value: Option<Value>) -> String {
-        let key = values.history.key;
+        self.name_value(values.history.key, value, &|| values.history.content == Content::Counter)
+    }
+
+    /// The name of a key's value, which is the same on the map and in every sentence.
+    pub(crate) fn value_name(&self, key: Key, value: Option<Value>) -> String {
+        self.name_value(key, value, &|| self.session.cluster().history().counts(key))
+    }
+
+    /// Such as `v3 and v5`. More than three are counted.
+    pub(crate) fn value_names(&self, key: Key, values: &[Value]) -> String {
+        match values.len() {
+            0 => texts::NO_VALUE.to_owned(),
+            1..=3 => {
+                let names: Vec<String> = values.iter().map(|one| self.value_name(key, Some(*one))).collect();
+                netsplit_texts::listed(&names, texts::AND)
+            }
+            count => texts::many_values(count),
+        }
+    }
+
+    /// In as few letters as possible. In a ticket shop, it is the seat's owner.
+    fn name_value(&self, key: Key, value: Option<Value>, is_counter: &dyn Fn() -> bool) -> String {
         match value {
             Some(Value::TOMBSTONE) => texts::DELETED.to_owned(),
             Some(forged) if forged.is_forged() => describe::value(forged),
@@ -182,7 +206,7 @@ impl Run {
             None => units::NO_SAMPLE.to_owned(),
             Some(value) => match self.versions.writer(key, value).filter(|_| self.is_from_scene()) {
                 Some(sale) => self.holder(Some(sale)),
-                None if key == Key::QUIET || values.history.content == Content::Counter => {
+                None if key == Key::QUIET || is_counter() => {
                     describe::value(value).trim_start_matches('v').to_owned()
                 }
                 None => describe::value(value),

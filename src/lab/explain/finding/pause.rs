@@ -2,8 +2,8 @@
 
 use netsplit_sim::time::{Span, Time};
 
+use super::step::{Fact, Step};
 use super::texts;
-use crate::explain::story::step::{Kind, Step};
 use crate::results::status::pause::duration;
 use crate::state::run::account::pauses::{Pause, Scope};
 use crate::units;
@@ -27,7 +27,7 @@ pub struct Part {
 }
 
 /// One for each pause that has a failover, or an attempt at one.
-pub(super) fn bars(pauses: &[Pause], steps: &[Step]) -> Vec<PauseBar> {
+pub(crate) fn bars(pauses: &[Pause], steps: &[Step]) -> Vec<PauseBar> {
     let pauses = pauses.iter().filter(|pause| pause.scope == Scope::Cluster);
     pauses.filter_map(|pause| bar(pause, steps)).collect()
 }
@@ -35,16 +35,16 @@ pub(super) fn bars(pauses: &[Pause], steps: &[Step]) -> Vec<PauseBar> {
 fn bar(pause: &Pause, steps: &[Step]) -> Option<PauseBar> {
     let end = pause.from + pause.length;
     let within = || steps.iter().filter(|step| step.event.is_some() && (pause.from..=end).contains(&step.at));
-    let takeover = within().rfind(|step| matches!(step.kind, Kind::TookOver(_)));
+    let takeover = within().rfind(|step| step.is_takeover());
     let is_in_time = |step: &&Step| takeover.is_none_or(|takeover| step.at <= takeover.at);
-    let timeout = within().filter(is_in_time).find(|step| matches!(step.kind, Kind::TimedOut(..)));
+    let timeout = within().filter(is_in_time).find(|step| matches!(step.fact, Fact::TimedOut(..)));
     let resumed = pause.end.and_then(|(event, _)| {
-        steps.iter().find(|step| step.event == Some(event) && step.kind == Kind::Resumed)
+        steps.iter().find(|step| step.event == Some(event) && step.request().is_some())
     });
     // If the old leader came back, no election has ended the pause.
     takeover.or(timeout.filter(|_| resumed.is_none()))?;
-    let has_votes = |step: &Step| step.kind != Kind::TookOver(None);
-    let middle = if takeover.map_or(within().any(|step| matches!(step.kind, Kind::FailedRound(_))), has_votes)
+    let has_votes = |step: &Step| step.round().is_some();
+    let middle = if takeover.map_or(within().any(|step| matches!(step.fact, Fact::FailedRound(_))), has_votes)
     {
         texts::ELECTION
     } else {

@@ -11,7 +11,7 @@ use crate::state::run::values::copies::KeyCopy;
 use crate::state::run::values::{Look, Loss, Values};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Finding {
+pub(super) enum News {
     Pending(OpId),
     Failed(OpId),
     Lost(Loss),
@@ -75,25 +75,25 @@ fn has_conflict(values: &Values) -> bool {
 }
 
 /// `None` before the first request.
-pub(super) fn finding(run: &Run, values: &Values) -> Option<Finding> {
+pub(super) fn news(run: &Run, values: &Values) -> Option<News> {
     let (last, [write, _]) = (requests(run, values).next_back()?, latest(run, values));
     let is_news = |loss: &Loss| write.is_some_and(|write| loss.event() > write.invoked_event);
     let loss = requests(run, values).rev().filter_map(|request| values.loss_of(request.id)).find(is_news);
     // The workload's own conflicts come and go too fast to read about.
     let write = write.filter(|_| !values.history.is_busy);
     Some(match (loss, write) {
-        _ if last.returned.is_none() => Finding::Pending(last.id),
-        _ if !last.outcome.is_success() || last.outcome == Outcome::NotSwapped => Finding::Failed(last.id),
-        (Some(loss), _) => Finding::Lost(loss),
+        _ if last.returned.is_none() => News::Pending(last.id),
+        _ if !last.outcome.is_success() || last.outcome == Outcome::NotSwapped => News::Failed(last.id),
+        (Some(loss), _) => News::Lost(loss),
         (_, Some(write)) if values.copies.iter().all(KeyCopy::has_siblings) && !values.copies.is_empty() => {
-            Finding::Siblings(write.id)
+            News::Siblings(write.id)
         }
-        _ if values.history.is_stale(last.id) => Finding::StaleRead(last.id),
-        (_, Some(write)) if values.copies.iter().any(KeyCopy::has_siblings) => Finding::Siblings(write.id),
-        (_, Some(_)) if has_conflict(values) => Finding::Conflict,
-        _ if CloseCall::of(run, values, last).is_some() => Finding::Survived(last.id),
-        _ if is_write(&last) => Finding::Written(last.id),
-        _ => Finding::Read(last.id),
+        _ if values.history.is_stale(last.id) => News::StaleRead(last.id),
+        (_, Some(write)) if values.copies.iter().any(KeyCopy::has_siblings) => News::Siblings(write.id),
+        (_, Some(_)) if has_conflict(values) => News::Conflict,
+        _ if CloseCall::of(run, values, last).is_some() => News::Survived(last.id),
+        _ if is_write(&last) => News::Written(last.id),
+        _ => News::Read(last.id),
     })
 }
 
