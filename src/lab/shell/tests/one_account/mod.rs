@@ -30,7 +30,7 @@ use super::*;
 use crate::compare::trade::table::Table;
 use panels::Panels;
 use recount::Recount;
-use rules::{Finding, RULES};
+use rules::{Check, RULES};
 use screen::Screen;
 
 const GESTURES: usize = 8;
@@ -58,8 +58,8 @@ impl Tally {
         if let Some(table) =
             table.filter(|table| lab.compare.has_table(&lab.workspace) && self.table.as_ref() != Some(table))
         {
-            let finding = table::check(lab, &table);
-            self.record(rules::TABLES_ARE_RIGHT, finding, &format!("{table:?}"), log);
+            let check = table::check(lab, &table);
+            self.record(rules::TABLES_ARE_RIGHT, check, &format!("{table:?}"), log);
             self.table = Some(table);
         }
         let screens = lab.workspace.runs.sides().iter().rev().map(|&side| {
@@ -69,20 +69,20 @@ impl Tally {
                 self.record(name, rule(&screen, &recount, earlier.filter(|_| side == Side::A)), &screen, log);
             }
             for cause in &screen.causes {
-                let (kind, finding) = causes::evidence::check(lab.run(side), cause, None);
-                self.record(kind, finding, &screen, log);
+                let (kind, check) = causes::evidence::check(lab.run(side), cause, None);
+                self.record(kind, check, &screen, log);
             }
             screen
         });
         screens.reduce(|_, of_a| of_a).expect("there is a run")
     }
 
-    fn record(&mut self, rule: &'static str, finding: Finding, shown: &dyn Display, log: &[String]) {
-        match finding {
-            Finding::NoCase => {}
-            Finding::Holds => *self.cases.entry(rule).or_default() += 1,
-            Finding::Exception(reason) => *self.cases.entry(reason).or_default() += 1,
-            Finding::Violated(what) => self.report(rule, &format!("{what}\n{shown}"), log),
+    fn record(&mut self, rule: &'static str, check: Check, shown: &dyn Display, log: &[String]) {
+        match check {
+            Check::NoCase => {}
+            Check::Holds => *self.cases.entry(rule).or_default() += 1,
+            Check::Exception(reason) => *self.cases.entry(reason).or_default() += 1,
+            Check::Violated(what) => self.report(rule, &format!("{what}\n{shown}"), log),
         }
     }
 

@@ -2,7 +2,7 @@
 //! the user sees may be older than the lab's state.
 
 use super::super::*;
-use super::rules::Finding;
+use super::rules::Check;
 use crate::compare::trade::table::Table;
 use crate::results::status::result::{Headline, Hold};
 
@@ -82,10 +82,10 @@ impl Panels {
     }
 
     /// Draws the panels once more, so that the other rules see what the user sees next.
-    pub(super) fn finish(mut self, lab: &mut Lab) -> Finding {
+    pub(super) fn finish(mut self, lab: &mut Lab) -> Check {
         self.draw(lab);
         lab.workspace.clock.paces_snapshots = false;
-        self.problem.map_or(Finding::Holds, Finding::Violated)
+        self.problem.map_or(Check::Holds, Check::Violated)
     }
 }
 

@@ -14,9 +14,9 @@ use super::recount::{
 };
 use super::screen::{Gauge, Row, Screen};
 use crate::results::meters::numbers::Tone;
-use Finding::{Exception, Holds, NoCase, Violated};
+use Check::{Exception, Holds, NoCase, Violated};
 
-pub(super) enum Finding {
+pub(super) enum Check {
     NoCase,
     Holds,
     /// With its reason.
@@ -25,7 +25,7 @@ pub(super) enum Finding {
 }
 
 /// The last argument is the screen before the last frames.
-type Rule = fn(&Screen, &Recount<'_>, Option<&Screen>) -> Finding;
+type Rule = fn(&Screen, &Recount<'_>, Option<&Screen>) -> Check;
 
 pub(super) const RULES: [(&str, Rule); 27] = [
     ("1a. the numbers share a window that ends now and spans no change", one_window),
@@ -70,7 +70,7 @@ const WATCHING: &str =
 const EXPLAINS_A_CHANGE: &str = "except: ordinary stale reads don't interrupt a note, the table of two designs, or the effect of the user's drag or new node";
 const NOT_PLAIN: &str = "except: counters, sets, deletes and broadcasts have no stale reads to recount";
 
-fn require(holds: bool, what: impl FnOnce() -> String) -> Finding {
+fn require(holds: bool, what: impl FnOnce() -> String) -> Check {
     if holds { Holds } else { Violated(what()) }
 }
 
@@ -91,7 +91,7 @@ fn is_close(shown: Option<f64>, counted: Option<f64>) -> bool {
     shown.zip(counted).map_or(shown == counted, |(shown, counted)| (shown - counted).abs() < 1e-6)
 }
 
-fn one_window(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn one_window(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let (window, gauges) =
         (recount.window, screen.latency.iter().chain([&screen.consistency, &screen.availability]));
     let mut measured = gauges.filter(|gauge| gauge.now.metric.starts_with("meters."));
@@ -106,7 +106,7 @@ fn one_window(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Fin
     }
 }
 
-fn window_is_long_enough(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn window_is_long_enough(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let (Some(axis), from) = (recount.run.axis_span, recount.window.from) else { return NoCase };
     let changed = recount.steps.iter().rfind(|step| is_change(step)).map_or(Time::ZERO, |step| step.at);
     let ends_pause = |write: &Operation| {
@@ -118,7 +118,7 @@ fn window_is_long_enough(screen: &Screen, recount: &Recount<'_>, _: Option<&Scre
     require(is_explained, || format!("It starts at {from:?}."))
 }
 
-fn meters_are_right(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn meters_are_right(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let counted = [
         ("meters.write_ms", recount.write_ms()),
         ("meters.weighted_availability", recount.availability()),
@@ -134,12 +134,12 @@ fn meters_are_right(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) 
     require(wrong.is_none(), || format!("The recount is {wrong:?}."))
 }
 
-fn latencies_are_right(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
-    let mut finding = NoCase;
+fn latencies_are_right(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
+    let mut check = NoCase;
     // A refused proposal has no latency.
     for card in screen.cards.iter().filter(|_| recount.run.session.purpose() != Purpose::Consensus) {
         for shown in &card.latency {
-            finding = match recount.clients[card.client.index()][usize::from(shown.of_writes)].mean_ms() {
+            check = match recount.clients[card.client.index()][usize::from(shown.of_writes)].mean_ms() {
                 None if incident_start(screen).is_none()
                     || !recount
                         .steps
@@ -161,10 +161,10 @@ fn latencies_are_right(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen
             };
         }
     }
-    finding
+    check
 }
 
-fn red_cards(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn red_cards(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     match screen.cards.iter().find(|card| card.is_red() != recount.is_unserved(card.client)) {
         Some(_) if !recount.has_workload() => Exception(NO_WORKLOAD),
         Some(card) => Violated(format!("{}’s card is wrong.", card.name)),
@@ -173,7 +173,7 @@ fn red_cards(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Find
     }
 }
 
-fn full_availability(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn full_availability(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let number = &screen.availability.now;
     match number.value().is_some_and(|value| value < 1.0) == screen.has_red_card() {
         true => require(!(screen.has_red_card() && number.text == "100"), || "It is rounded up.".to_owned()),
@@ -226,7 +226,7 @@ const OUTAGE: [&str; 25] = [
     "didn’t help",
 ];
 
-fn caption_names_red_cards(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn caption_names_red_cards(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) -> Check {
     let claims = || {
         let sentences = screen
             .caption
@@ -248,7 +248,7 @@ fn caption_names_red_cards(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>)
     }
 }
 
-fn caption_covers_red_cards(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn caption_covers_red_cards(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) -> Check {
     if !screen.has_red_card() || screen.is_watching {
         return NoCase;
     }
@@ -264,8 +264,8 @@ fn caption_covers_red_cards(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>
 /// The recount's definition follows the product's, so this checks both against real time alone. A read is certainly stale if
 /// a whole write came between its value's write and itself. It is certainly fresh if its value's write began after all other
 /// writes that began before the read ended.
-fn staleness_fits_the_textbook(_: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
-    let (all, mut finding) = (recount.operations(), NoCase);
+fn staleness_fits_the_textbook(_: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
+    let (all, mut check) = (recount.operations(), NoCase);
     let is_checked = |one: &&Operation| recount.window.contains(one.invoked) && one.query.is_none();
     for read in all.iter().filter(|_| recount.has_plain_values()).filter(is_checked).take(50) {
         let Outcome::Read(value @ Some(_)) = read.outcome else { continue };
@@ -284,13 +284,13 @@ fn staleness_fits_the_textbook(_: &Screen, recount: &Recount<'_>, _: Option<&Scr
             if is_stale(all, read) != must_be_stale {
                 return Violated(format!("This read is misjudged: {read:?}"));
             }
-            finding = Holds;
+            check = Holds;
         }
     }
-    finding
+    check
 }
 
-fn no_latency_in_an_outage(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn no_latency_in_an_outage(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let writes = || recount.clients.iter().map(|[_, writes]| writes);
     let Some(latency) = &screen.latency else { return NoCase };
     if writes().any(|own| own.successes > 0) || writes().all(|own| own.unserved == 0) {
@@ -301,7 +301,7 @@ fn no_latency_in_an_outage(screen: &Screen, recount: &Recount<'_>, _: Option<&Sc
     require(latency.now.unit.is_empty() && has_zero, || "The meters show successful writes.".to_owned())
 }
 
-fn stale_cards(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn stale_cards(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let is_stale = |client: ClientId| recount.reads[client.index()].1 > 0;
     // A card has room for one problem, and these are worse.
     let cards = || screen.cards.iter().filter(|card| matches!(card.state, "ok" | "stale"));
@@ -318,7 +318,7 @@ fn stale_cards(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Fi
     }
 }
 
-fn not_green_after_a_loss(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn not_green_after_a_loss(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let number = &screen.consistency.now;
     if recount.losses().next().is_none() && !screen.lead.contains("be lost")
         || !number.metric.starts_with("meters.")
@@ -328,7 +328,7 @@ fn not_green_after_a_loss(screen: &Screen, recount: &Recount<'_>, _: Option<&Scr
     require(number.tone != Tone::Good, || "It is green.".to_owned())
 }
 
-fn no_false_improvement(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn no_false_improvement(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let shown = |gauge: &Gauge| {
         let value = |text: &str| text.replace(',', "").parse::<f64>().ok();
         value(&gauge.before.as_ref()?.text).zip(value(&gauge.now.text))
@@ -365,7 +365,7 @@ fn incident_start(screen: &Screen) -> Option<Time> {
     story_start(screen).map(|start| screen.incident.unwrap_or(start))
 }
 
-fn worst_comes_first(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn worst_comes_first(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let lead = &screen.lead;
     // These are the worst, and `counts_agree` checks that a loss is real.
     let is_loss = has_any(lead, &["violated", "forged", "inconsistent", "retracted", " lost"])
@@ -395,7 +395,7 @@ fn worst_comes_first(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>)
     }
 }
 
-fn losses_are_remembered(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn losses_are_remembered(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     if !incident_start(screen).is_some_and(|start| recount.losses().any(|at| at < start)) {
         NoCase
     } else if screen.is_watching {
@@ -405,7 +405,7 @@ fn losses_are_remembered(screen: &Screen, recount: &Recount<'_>, _: Option<&Scre
     }
 }
 
-fn counts_agree(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn counts_agree(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let (caption, (meter, hook), counted) = (&screen.caption, screen.lost, recount.losses().count());
     let count =
         |phrases: [&str; 2]| phrases.iter().find_map(|phrase| number_before(caption, phrase)).unwrap_or(0);
@@ -441,7 +441,7 @@ fn counts_agree(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> F
     }
 }
 
-fn story_is_complete(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn story_is_complete(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let Some((_, rows)) = &screen.story else { return NoCase };
     let mut steps = recount.steps.iter().filter(|step| is_fault_or_repair(step));
     let Some(start) = story_start(screen) else {
@@ -459,7 +459,7 @@ fn story_is_complete(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>)
     require(missing.is_none() && is_numbered, || format!("Missing: {missing:?}"))
 }
 
-fn story_starts_at_first_fault(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn story_starts_at_first_fault(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let Some(start) = story_start(screen) else { return NoCase };
     let is_just_before = |step: &&Step| {
         step.at < start
@@ -475,7 +475,7 @@ fn story_starts_at_first_fault(screen: &Screen, recount: &Recount<'_>, _: Option
     })
 }
 
-fn story_is_stable(screen: &Screen, recount: &Recount<'_>, earlier: Option<&Screen>) -> Finding {
+fn story_is_stable(screen: &Screen, recount: &Recount<'_>, earlier: Option<&Screen>) -> Check {
     let Some((earlier, ((_, old), (_, new)))) =
         earlier.and_then(|one| Some((one, one.story.as_ref().zip(screen.story.as_ref())?)))
     else {
@@ -492,7 +492,7 @@ fn story_is_stable(screen: &Screen, recount: &Recount<'_>, earlier: Option<&Scre
     }
 }
 
-fn takeovers_have_causes(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn takeovers_have_causes(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let Some((shown, all)) = &screen.story else { return NoCase };
     let Some(takeover) =
         shown.iter().rfind(|row| has_any(&row.text, &[" won ", " became the primary", " became the leader"]))
@@ -517,8 +517,8 @@ fn takeovers_have_causes(screen: &Screen, recount: &Recount<'_>, _: Option<&Scre
     })
 }
 
-fn pauses_end_at_a_write(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
-    let mut finding = NoCase;
+fn pauses_end_at_a_write(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
+    let mut check = NoCase;
     for row in screen
         .story
         .iter()
@@ -537,12 +537,12 @@ fn pauses_end_at_a_write(screen: &Screen, recount: &Recount<'_>, _: Option<&Scre
         if !faults.any(|fault| first_after(fault.at) == Some(row.event)) {
             return Violated(format!("No pause ends at {row:?}."));
         }
-        finding = Holds;
+        check = Holds;
     }
-    finding
+    check
 }
 
-fn one_numbering_and_one_name(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn one_numbering_and_one_name(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let (run, rows) = (recount.run, screen.story.iter().flat_map(|(shown, _)| shown));
     let is_alone = |node: &NodeId| {
         let site = |node: NodeId| run.frame.membership.get(node.index()).filter(|_| run.has_sites());
@@ -580,7 +580,7 @@ fn one_numbering_and_one_name(screen: &Screen, recount: &Recount<'_>, _: Option<
     })
 }
 
-fn faults_have_buttons(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn faults_have_buttons(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let (faults, actions) =
         (recount.active_faults(), || screen.repairs.iter().flat_map(|(_, actions)| actions));
     match faults.iter().find(|(_, ends)| !actions().any(ends)) {
@@ -591,7 +591,7 @@ fn faults_have_buttons(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen
     }
 }
 
-fn pre_votes_agree(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn pre_votes_agree(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) -> Check {
     if !screen.caption.contains("pre-votes") || screen.tally.is_empty() {
         return NoCase;
     }
@@ -601,7 +601,7 @@ fn pre_votes_agree(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) -> Find
     require(!is_vote && labels.any(|label| label.contains("pre")), || format!("{:?}", screen.roles))
 }
 
-fn reads_are_not_denied(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn reads_are_not_denied(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) -> Check {
     let times_reads = screen.cards.iter().flat_map(|card| &card.latency).any(|latency| !latency.of_writes);
     let Gauge { status, is_measuring, .. } = &screen.consistency;
     if times_reads && !status.is_empty() && !is_measuring {
@@ -611,7 +611,7 @@ fn reads_are_not_denied(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) ->
     }
 }
 
-fn gains_are_true(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn gains_are_true(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let gain = &screen.gain;
     if gain.is_empty() {
         return NoCase;
@@ -625,11 +625,11 @@ fn gains_are_true(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) ->
 }
 
 /// Clients need a few seconds to notice a crash, so this looks at the requests that were sent well after the last change.
-fn failing_shards_are_red(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Finding {
+fn failing_shards_are_red(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let Some(map) = recount.run.shard_map() else { return NoCase };
     let changed = recount.steps.iter().rfind(|step| is_change(step)).map_or(Time::ZERO, |step| step.at);
     let from = screen.window().from.max(changed + Span::from_s(3));
-    let mut finding = NoCase;
+    let mut check = NoCase;
     for row in &screen.shards {
         let owner = row.key.and_then(|key| map.owner_index(key));
         let has_result = |one: &&Operation| one.invoked >= from && one.invoked + DEADLINE <= screen.now;
@@ -645,8 +645,8 @@ fn failing_shards_are_red(screen: &Screen, recount: &Recount<'_>, _: Option<&Scr
             if row.condition < Condition::Partial || !has_red_ground {
                 return Violated(format!("{failed} of {} requests failed: {}", own.len(), row.spoken));
             }
-            finding = Holds;
+            check = Holds;
         }
     }
-    finding
+    check
 }

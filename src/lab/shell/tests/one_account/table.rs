@@ -12,7 +12,7 @@ use netsplit_sim::trace::EventKind;
 
 use super::super::*;
 use super::recount::{DEADLINE, Recount, is_fault_or_repair, is_stale};
-use super::rules::Finding;
+use super::rules::Check;
 use crate::compare::trade::table::Table;
 use crate::state::page::emphasis::plain;
 use crate::state::page::suffix;
@@ -257,9 +257,9 @@ fn clearly_differ([old, new]: &[Recounted; 2]) -> bool {
         || old.failed + new.failed == 0 && times.into_iter().any(|(a, b)| (a - b).abs() > (0.25 * a).max(0.3))
 }
 
-pub(super) fn check(lab: &mut Lab, table: &Table) -> Finding {
+pub(super) fn check(lab: &mut Lab, table: &Table) -> Check {
     let Some(code) = lab.workspace.page.view.get(suffix::BEFORE) else {
-        return Finding::Violated("The link lacks the previous design.".to_owned());
+        return Check::Violated("The link lacks the previous design.".to_owned());
     };
     let previous = link::decode(code).expect("the link is valid").scenario;
     let current = lab.run(Side::A).session.scenario();
@@ -268,7 +268,7 @@ pub(super) fn check(lab: &mut Lab, table: &Table) -> Finding {
     if (previous.seed, previous.keys) != (current.seed, current.keys)
         || is_open_loop && both[0].sent != both[1].sent
     {
-        return Finding::Violated(format!("The columns have different requests: {both:?}"));
+        return Check::Violated(format!("The columns have different requests: {both:?}"));
     }
     for row in &table.rows {
         for (cell, recount) in row.cells.iter().zip(&both) {
@@ -283,7 +283,7 @@ pub(super) fn check(lab: &mut Lab, table: &Table) -> Finding {
                 "visible-ms" => (recount.visible_ms, 0),
                 "throughput" => (Some(recount.throughput), 0),
                 "nodes" => (Some(recount.nodes as f64), 0),
-                id => return Finding::Violated(format!("The row {id} has no recount.")),
+                id => return Check::Violated(format!("The row {id} has no recount.")),
             };
             let is_right = match cell.value.zip(value) {
                 Some((shown, counted)) => {
@@ -306,7 +306,7 @@ pub(super) fn check(lab: &mut Lab, table: &Table) -> Finding {
                 _ => false,
             };
             if !is_right || !is_note_right {
-                return Finding::Violated(format!(
+                return Check::Violated(format!(
                     "The row {} has {cell:?}, but the recount is {recount:?}.",
                     row.id
                 ));
@@ -317,11 +317,11 @@ pub(super) fn check(lab: &mut Lab, table: &Table) -> Finding {
     let text =
         format!("{} {} {}", headline.gain, plain(&headline.status.text), plain(&headline.status.detail));
     match wrong_claim(&text, &both) {
-        _ if table.rows.len() > 5 => Finding::Violated("It has too many rows.".to_owned()),
-        Some(claim) => Finding::Violated(format!("This is wrong about “{claim}”: {text}\n{both:?}")),
+        _ if table.rows.len() > 5 => Check::Violated("It has too many rows.".to_owned()),
+        Some(claim) => Check::Violated(format!("This is wrong about “{claim}”: {text}\n{both:?}")),
         None if text.contains("No measurable difference") && clearly_differ(&both) => {
-            Finding::Violated(format!("The designs differ: {both:?}"))
+            Check::Violated(format!("The designs differ: {both:?}"))
         }
-        None => Finding::Holds,
+        None => Check::Holds,
     }
 }

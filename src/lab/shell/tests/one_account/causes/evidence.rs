@@ -127,7 +127,7 @@ fn is_leaderless(run: &Run, why: Leaderless) -> bool {
 }
 
 /// Returns the kind of the cause too. The causes of a `request` may be over, if its messages were lost to them.
-pub(in super::super) fn check(run: &Run, cause: &Cause, request: Option<OpId>) -> (&'static str, Finding) {
+pub(in super::super) fn check(run: &Run, cause: &Cause, request: Option<OpId>) -> (&'static str, Check) {
     let cluster = run.session.cluster();
     let was_dropped = |op: Option<OpId>, is_it: &dyn Fn(Endpoint, Endpoint, DropCause) -> bool| {
         op.is_some_and(|op| {
@@ -265,7 +265,7 @@ pub(in super::super) fn check(run: &Run, cause: &Cause, request: Option<OpId>) -
             ("concurrent", writes.iter().all(|write| was_displaced(run, *write)))
         }
     };
-    (kind, if holds { Finding::Holds } else { Finding::Violated(format!("This isn't true: {cause:?}")) })
+    (kind, if holds { Check::Holds } else { Check::Violated(format!("This isn't true: {cause:?}")) })
 }
 
 /// Whether a replica that had the write dropped it for one whose own node had never applied it before, or no replica ever had it.
@@ -336,7 +336,7 @@ pub(super) fn has_word(text: &str, word: &str) -> bool {
     text.match_indices(word).any(|(at, _)| !text[at + word.len()..].starts_with(char::is_alphanumeric))
 }
 
-pub(super) fn check_names(run: &Run, status: &Status) -> Finding {
+pub(super) fn check_names(run: &Run, status: &Status) -> Check {
     let text = plain(&status.text);
     let gives_reason = text.contains("because") || status.text.contains("»:") || text.contains(" while ");
     if status.causes.is_empty() {
@@ -345,9 +345,9 @@ pub(super) fn check_names(run: &Run, status: &Status) -> Finding {
             || text.ends_with("already acknowledged.")
             || text.contains("is violated");
         return if is_excused {
-            Finding::NoCase
+            Check::NoCase
         } else {
-            Finding::Violated("Its reason has no cause.".to_owned())
+            Check::Violated("Its reason has no cause.".to_owned())
         };
     }
     let known: Vec<Endpoint> = status.causes.iter().flat_map(|cause| endpoints(run, cause)).collect();
@@ -361,18 +361,18 @@ pub(super) fn check_names(run: &Run, status: &Status) -> Finding {
     let others =
         (0..run.names.sites.len() as u16).map(|site| SiteId(site as _)).filter(|site| !sites.contains(site));
     match nodes.chain(others.map(|site| run.names.site(site))).find(|name| has_word(&text, name)) {
-        Some(name) => Finding::Violated(format!("No cause is about {name}: {:?}", status.causes)),
-        None => Finding::Holds,
+        Some(name) => Check::Violated(format!("No cause is about {name}: {:?}", status.causes)),
+        None => Check::Holds,
     }
 }
 
 /// A client has certainly paused if the first write that it sent after a fault was still unacknowledged a second later, and so were
 /// all later ones.
-pub(super) fn check_pauses(run: &Run, status: &Status) -> Finding {
+pub(super) fn check_pauses(run: &Run, status: &Status) -> Check {
     let text = plain(&status.text);
     if !text.contains("’s writes paused") && !text.starts_with("Writes from") || !text.contains(" paused ")
     {
-        return Finding::NoCase;
+        return Check::NoCase;
     }
     let (start, script) = (run.incident().start().unwrap(), &run.session.scenario().script);
     let is_fault = |step: &&netsplit_scenario::model::Step| {
@@ -405,8 +405,8 @@ pub(super) fn check_pauses(run: &Run, status: &Status) -> Finding {
         .collect();
     let counted = text.split(' ').nth(2).and_then(|word| word.parse::<usize>().ok());
     if counted.is_some_and(|count| count >= paused.len()) || paused.iter().all(|name| text.contains(name)) {
-        Finding::Holds
+        Check::Holds
     } else {
-        Finding::Violated(format!("The writes of {paused:?} paused."))
+        Check::Violated(format!("The writes of {paused:?} paused."))
     }
 }

@@ -81,8 +81,8 @@ impl Tally {
             format!("  at {} ms: {}", lab.run(Side::A).session.now().as_ms(), status.text),
         );
         for cause in &status.causes {
-            let (kind, finding) = evidence::check(run, cause, None);
-            self.record(kind, finding, &shown, log);
+            let (kind, check) = evidence::check(run, cause, None);
+            self.record(kind, check, &shown, log);
         }
         self.record(evidence::NAMES, evidence::check_names(run, &status), &shown, log);
         self.record(evidence::PAUSES, evidence::check_pauses(run, &status), &shown, log);
@@ -97,8 +97,8 @@ impl Tally {
         settle(lab);
         lab.tick(16.0, &mut || true);
         settle(lab);
-        for (rule, finding, shown) in steps::check(lab) {
-            self.record(rule, finding, &shown, log);
+        for (rule, check, shown) in steps::check(lab) {
+            self.record(rule, check, &shown, log);
         }
         lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
         settle(lab);

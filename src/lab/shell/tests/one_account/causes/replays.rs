@@ -114,15 +114,15 @@ fn is_named(run: &Run, step: &Step, cause: &Cause) -> bool {
     }
 }
 
-fn compare(with_blamed: bool, without_any: bool) -> Finding {
+fn compare(with_blamed: bool, without_any: bool) -> Check {
     match (with_blamed, without_any) {
-        (true, false) => Finding::Holds,
-        (false, _) => Finding::Violated("The faults that it names don't cause that.".to_owned()),
-        (true, true) => Finding::Violated("That happens without any fault too.".to_owned()),
+        (true, false) => Check::Holds,
+        (false, _) => Check::Violated("The faults that it names don't cause that.".to_owned()),
+        (true, true) => Check::Violated("That happens without any fault too.".to_owned()),
     }
 }
 
-pub(super) fn check_headline(run: &Run, status: &Status) -> Finding {
+pub(super) fn check_headline(run: &Run, status: &Status) -> Check {
     let (now, script) = (run.session.now(), &run.session.scenario().script);
     let is_blamed =
         |step: &Step| starts_a_fault(step) && status.causes.iter().any(|cause| is_named(run, step, cause));
@@ -137,17 +137,17 @@ pub(super) fn check_headline(run: &Run, status: &Status) -> Finding {
         _ if !script.iter().any(is_blamed)
             || !plain(&status.text).contains("because") && !status.text.contains("»:") =>
         {
-            return Finding::NoCase;
+            return Check::NoCase;
         }
         Some(Subject::StaleRead(_)) => has_long_lag,
         Some(Subject::Unserved(_)) => has_unserved,
         _ if status.causes.iter().any(is_outage) && status.tone == crate::results::status::Tone::Failed => {
             has_unserved
         }
-        _ => return Finding::NoCase,
+        _ => return Check::NoCase,
     };
     if !outcome(&run.session, since) {
-        return Finding::NoCase;
+        return Check::NoCase;
     }
     // Earlier faults have decided which node leads, and the sentence takes that as given.
     let last_takeover = takeovers(run).last().map_or(Time::ZERO, |(at, _)| *at);
@@ -172,7 +172,7 @@ pub(super) fn check_headline(run: &Run, status: &Status) -> Finding {
 }
 
 /// The playhead has to be at the end of the steps.
-pub(super) fn check_explanation(run: &Run, subject: Subject, answer: &Answer) -> Finding {
+pub(super) fn check_explanation(run: &Run, subject: Subject, answer: &Answer) -> Check {
     let blamed: Vec<Time> =
         answer.explanation.bars.iter().filter(|bar| bar.look == Look::Fault).map(|bar| bar.from).collect();
     let (Subject::StaleRead(op)
@@ -180,10 +180,10 @@ pub(super) fn check_explanation(run: &Run, subject: Subject, answer: &Answer) ->
     | Subject::LostWrite(op)
     | Subject::OverwrittenWrite(op)) = subject
     else {
-        return Finding::NoCase;
+        return Check::NoCase;
     };
     if blamed.is_empty() {
-        return Finding::NoCase;
+        return Check::NoCase;
     }
     let (original, until) = (*run.operation(op).unwrap(), run.session.now() + DEADLINE * 2);
     // The same request, or with `is_any`, any from about then on.

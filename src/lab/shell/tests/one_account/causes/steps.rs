@@ -130,10 +130,10 @@ fn required(run: &Run, first: Time) -> Vec<Time> {
     script.map(|step| step.at).chain(leaders).filter(|at| *at >= start).collect()
 }
 
-/// Each finding with its rule, and the step that it is about.
-pub(super) fn check(lab: &mut Lab) -> Vec<(&'static str, Finding, String)> {
+/// Each check with its rule, and the step that it is about.
+pub(super) fn check(lab: &mut Lab) -> Vec<(&'static str, Check, String)> {
     let Some((sequence, opened_at)) = lab.explain.stepper.current() else { return Vec::new() };
-    let (stops, mut findings) = (sequence.stops.clone(), Vec::new());
+    let (stops, mut checks) = (sequence.stops.clone(), Vec::new());
     let list: String = stops
         .iter()
         .map(|stop| format!("\n  {} ({} ms)", plain(&stop.step.text), stop.step.at.as_ms()))
@@ -146,20 +146,18 @@ pub(super) fn check(lab: &mut Lab) -> Vec<(&'static str, Finding, String)> {
         let run = lab.run(Side::A);
         visited.push(run.session.now());
         for kind in COMMON.into_iter().chain(RARE).filter(|kind| text.contains(kind)) {
-            let finding = match is_true(run, stop, &text, kind, stops[0].step.at) {
-                Some(true) => Finding::Holds,
+            let check = match is_true(run, stop, &text, kind, stops[0].step.at) {
+                Some(true) => Check::Holds,
                 None if !stop.lead.starts_with(char::is_alphabetic)
                     || stop.lead.contains(" and ")
                     || run.names.sites.iter().any(|site| stop.lead.starts_with(site))
                         && named_after(run, &format!(">{text}"), ">").is_none() =>
                 {
-                    Finding::NoCase
+                    Check::NoCase
                 }
-                _ => {
-                    Finding::Violated(format!("This isn't true at {} ms: {text}", run.session.now().as_ms()))
-                }
+                _ => Check::Violated(format!("This isn't true at {} ms: {text}", run.session.now().as_ms())),
             };
-            findings.push((kind, finding, list.clone()));
+            checks.push((kind, check, list.clone()));
         }
         if !lab.apply(|lab| lab.explain.stepper.go(&mut lab.workspace, true)) {
             break;
@@ -172,27 +170,27 @@ pub(super) fn check(lab: &mut Lab) -> Vec<(&'static str, Finding, String)> {
     let missing: Vec<Time> =
         required(run, stops[0].step.at).into_iter().filter(|at| !visited.contains(at)).collect();
     let is_whole = opened_at == 0 && missing.is_empty();
-    let finding = if is_whole {
-        Finding::Holds
+    let check = if is_whole {
+        Check::Holds
     } else {
-        Finding::Violated(format!("It opened at {opened_at}, and skipped {missing:?}."))
+        Check::Violated(format!("It opened at {opened_at}, and skipped {missing:?}."))
     };
-    findings.push((NEXT, finding, list));
+    checks.push((NEXT, check, list));
     if let Some((subject, answer)) =
         subject.zip(lab.explain.stepper.current().and_then(|(sequence, _)| sequence.answer.as_ref()))
     {
         let bars: Vec<&str> = answer.explanation.bars.iter().map(|bar| bar.text.as_str()).collect();
         let shown = format!("  {}: {} {bars:?}", answer.explanation.title, answer.explanation.says);
-        findings.push((
+        checks.push((
             replays::OF_EXPLANATION,
             replays::check_explanation(run, subject, answer),
             shown.clone(),
         ));
         for cause in &answer.explanation.causes {
             let Subject::Unserved(op) = subject else { continue };
-            let (kind, finding) = evidence::check(run, cause, Some(op));
-            findings.push((kind, finding, shown.clone()));
+            let (kind, check) = evidence::check(run, cause, Some(op));
+            checks.push((kind, check, shown.clone()));
         }
     }
-    findings
+    checks
 }
