@@ -15,7 +15,7 @@ mod rules;
 mod screen;
 mod table;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -40,8 +40,12 @@ struct Tally {
     frames: usize,
     /// How often each rule had something to check, and how often each exception applied.
     cases: BTreeMap<&'static str, usize>,
-    /// By rule: how often it was violated, and the first report.
-    contradictions: BTreeMap<&'static str, (usize, String)>,
+    /// The seed that is being played.
+    seed: u64,
+    /// By rule: the seeds that violated it, and the first report.
+    contradictions: BTreeMap<&'static str, (BTreeSet<u64>, String)>,
+    /// How many sequences had each result.
+    sequences: BTreeMap<&'static str, usize>,
     /// The table that was recounted last.
     table: Option<Table>,
 }
@@ -87,8 +91,8 @@ impl Tally {
     }
 
     fn report(&mut self, rule: &'static str, what: &str, log: &[String]) {
-        let report = || (0, format!("{what}\n  after: {}", log.join("; ")));
-        self.contradictions.entry(rule).or_insert_with(report).0 += 1;
+        let report = || (BTreeSet::new(), format!("{what}\n  after: {}", log.join("; ")));
+        self.contradictions.entry(rule).or_insert_with(report).0.insert(self.seed);
     }
 
     fn use_lab(&mut self, seed: u64, log: &mut Vec<String>) {
@@ -122,15 +126,21 @@ impl Tally {
 
     fn of(seeds: Range<u64>, play: fn(&mut Self, u64, &mut Vec<String>)) -> Self {
         let mut tally = Self::default();
-        for seed in seeds {
+        for seed in seeds.clone() {
+            tally.seed = seed;
             let mut log = Vec::new();
             if catch_unwind(AssertUnwindSafe(|| play(&mut tally, seed, &mut log))).is_err() {
                 tally.report(rules::SAME_BY_LINK, "It panicked: see above.", &log);
             }
         }
         println!("{} frames: {:#?}", tally.frames, tally.cases);
-        for (rule, (count, first)) in &tally.contradictions {
-            println!("\nVIOLATED {count} times: {rule}\n{first}");
+        for (rule, (seeds, first)) in &tally.contradictions {
+            println!("\nVIOLATED in {} sequences: {rule}\nseeds {seeds:?}\n{first}", seeds.len());
+        }
+        let failed: BTreeSet<_> = tally.contradictions.values().flat_map(|(seeds, _)| seeds).collect();
+        println!("\n{} sequences\n{} sequences with a violation", seeds.count(), failed.len());
+        for (result, count) in &tally.sequences {
+            println!("{count} {result}");
         }
         assert!(tally.contradictions.is_empty(), "the screen contradicts itself");
         tally

@@ -24,6 +24,12 @@ pub(super) enum Check {
     Violated(String),
 }
 
+impl Check {
+    pub(super) fn that(holds: bool, otherwise: impl FnOnce() -> String) -> Self {
+        if holds { Holds } else { Violated(otherwise()) }
+    }
+}
+
 /// The last argument is the screen before the last frames.
 type Rule = fn(&Screen, &Recount<'_>, Option<&Screen>) -> Check;
 

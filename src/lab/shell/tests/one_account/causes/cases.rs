@@ -1,9 +1,9 @@
 //! Overlapping faults whose exact words and steps matter.
 
 use super::*;
+use crate::explain::stepper::Start;
 use crate::results::status::tests::said;
 use crate::state::page::emphasis::plain;
-use crate::state::run::causes::Subject;
 
 const ISOLATE_ASHBURN: Action = Action::Site(SiteId(0), SiteAction::CutOff);
 
@@ -24,36 +24,24 @@ fn after(lab: &mut Lab, steps: &[(Action, u64)]) {
     }
 }
 
-fn wait_for_steps(lab: &mut Lab) {
-    for _ in 0..2 {
-        settle(lab);
-        lab.tick(16.0, &mut || true);
-    }
-    settle(lab);
-}
-
 fn open(hash: &str) -> Lab {
     let mut lab = page(hash);
-    wait_for_steps(&mut lab);
+    for _ in 0..2 {
+        stepper::wait_for_steps(&mut lab);
+    }
     lab
 }
 
 /// The headline of each step from the current one on, as Next reaches them.
 fn walk(lab: &mut Lab) -> Vec<String> {
-    let mut headlines = Vec::new();
-    loop {
-        wait_for_steps(lab);
-        let (sequence, index) = lab.explain.stepper.current().expect("it is open");
-        headlines.push(plain(&format!("{} {}", sequence.stops[index].lead.clone(), lab.step_reason())));
-        if !lab.apply(|lab| lab.explain.stepper.go(&mut lab.workspace, true)) {
-            return headlines;
-        }
-    }
+    stepper::walk(lab, &mut |_, _, _| {})
+        .iter()
+        .map(|step| format!("{} {}", step.lead, step.reason))
+        .collect()
 }
 
 fn why(lab: &mut Lab) -> Vec<String> {
-    let subject = lab.status(Side::A).unwrap().why;
-    lab.apply(|lab| lab.explain.stepper.open_at(&mut lab.workspace, Side::A, subject, Start::First));
+    stepper::open(lab);
     walk(lab)
 }
 
@@ -109,8 +97,8 @@ fn next_goes_through_the_folded_part_of_a_long_list() {
         after(&mut lab, &[(Action::Crash(leader), 2_500), (Action::Restart(leader), 500)]);
     }
     lab.apply(|lab| lab.explain.open_steps(&mut lab.workspace, Start::First));
-    wait_for_steps(&mut lab);
-    assert!(lab.explain.stepper.current().unwrap().0.stops.iter().any(|stop| stop.is_folded));
+    stepper::wait_for_steps(&mut lab);
+    assert!(stepper::is_folded(&lab));
     assert_in_order(&walk(&mut lab), &["crashed", "was elected", "restarted"].repeat(4));
 }
 
@@ -120,7 +108,7 @@ fn an_older_link_opens_at_its_moment_on_the_nearest_step() {
     let moment = open(&format!("#/lab/{code}")).run(Side::A).session.now();
     for number in [9, 1] {
         let mut lab = open(&format!("#/lab/{code}?why=unserved-588&step={number},28575294868"));
-        assert_eq!((lab.run(Side::A).session.now(), lab.explain.stepper.current().unwrap().1), (moment, 0));
+        assert_eq!((lab.run(Side::A).session.now(), stepper::position(&lab)), (moment, Some(0)));
         let headlines = walk(&mut lab);
         assert_in_order(
             &headlines,

@@ -9,9 +9,7 @@ use netsplit_sim::trace::{DropCause, Event, EventKind};
 
 use super::super::recount::{DEADLINE, is_acknowledged_write, is_fault_or_repair};
 use super::*;
-use crate::results::status::Status;
 use crate::state::page::emphasis::plain;
-use crate::state::run::Run;
 use crate::state::run::causes::cause::{Cause, Mishap, Shortfall};
 
 pub(super) const NAMES: &str = "a reason has causes, and names only their nodes and sites";
@@ -87,8 +85,23 @@ pub(super) fn applied_at(run: &Run, write: OpId, at: NodeId) -> Option<Time> {
     events(run).find(is_it).map(|event| event.at)
 }
 
+pub(super) fn operations(run: &Run) -> &[Operation] {
+    &run.session.cluster().history().operations
+}
+
 fn operation(run: &Run, op: OpId) -> &Operation {
-    &run.session.cluster().history().operations[op.index()]
+    &operations(run)[op.index()]
+}
+
+/// The nodes on the chain of messages that led to a request's response.
+pub(super) fn path(run: &Run, request: &Operation) -> Vec<NodeId> {
+    let trace = run.session.cluster().trace();
+    let chain = std::iter::successors(trace.get(request.returned_event.index()), |event| {
+        trace.get(event.cause.index())
+    });
+    let receiver =
+        |event: &Event| if let EventKind::Delivered { to, .. } = event.kind { to.node() } else { None };
+    chain.take_while(|event| event.at >= request.invoked).filter_map(receiver).collect()
 }
 
 fn has_missed(run: &Run, read: OpId, write: OpId) -> bool {
@@ -117,6 +130,8 @@ fn is_leaderless(run: &Run, why: Leaderless) -> bool {
     let reached = |node: NodeId| voters.iter().filter(|other| talks(run, node, **other)).count() as u32;
     let leads = |node: NodeId| run.frame.nodes[node.index()].replica.leads;
     match why {
+        // While the members change, only the protocol knows whose votes count.
+        _ if run.session.cluster().member_changes().next().is_some() => run.frame.leaderless == Some(why),
         Leaderless::NoMajority { needed, .. } => voters.iter().all(|node| reached(*node) < needed),
         Leaderless::Waits { leader, needed, .. } => leads(leader) && reached(leader) <= needed,
         Leaderless::CutOff { leader, .. } | Leaderless::Held(leader) => {
@@ -332,16 +347,13 @@ fn is_candidate(node: &netsplit_sim::frame::NodeFrame) -> bool {
     node.replica.ballot.is_some_and(|ballot| ballot.votes.is_some())
 }
 
-pub(super) fn has_word(text: &str, word: &str) -> bool {
-    text.match_indices(word).any(|(at, _)| !text[at + word.len()..].starts_with(char::is_alphanumeric))
-}
-
 pub(super) fn check_names(run: &Run, status: &Status) -> Check {
     let text = plain(&status.text);
     let gives_reason = text.contains("because") || status.text.contains("»:") || text.contains(" while ");
     if status.causes.is_empty() {
         let is_excused = !gives_reason
             || status.why.is_none()
+            || run.is_watched
             || text.ends_with("already acknowledged.")
             || text.contains("is violated");
         return if is_excused {

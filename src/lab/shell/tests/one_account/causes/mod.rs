@@ -1,157 +1,187 @@
-//! Every cause that the screen states is real, under two to four overlapping faults.
+//! Every cause that the screen states is real, in the generated `sequences` of faults, changes and requests.
 //!
-//! `evidence` checks a sentence's causes against the trace and the simulator's state, and `steps` does so for the stepper. `replays`
-//! plays the run again with only the faults that a sentence names, and without any.
+//! `evidence`, `lag` and `summaries` check a sentence against the trace and the simulator's state. `steps`, `list` and `values` do so
+//! for what the `stepper` shows. `replays` plays the run again with only the faults that a sentence names, and without any.
 
 mod cases;
 pub(super) mod evidence;
+mod lag;
+mod list;
+mod phrases;
 mod replays;
+mod sequences;
+mod stepper;
 mod steps;
+mod summaries;
+mod values;
 
 use netsplit_sim::ids::SiteId;
-use netsplit_sim::random::Random;
-use netsplit_sim::setup::LinkQuality;
 use netsplit_sim::sites::SiteAction;
 
 use super::*;
-use crate::design::setup::headline::{self, Phrase};
-use crate::explain::stepper::Start;
+use crate::design::setup::headline::Phrase;
+use crate::results::status::{Status, Tone};
+use crate::state::run::Run;
+use crate::state::run::causes::Subject;
+use phrases::{has_word, words};
 
-/// Each of these has to meet a case, besides the kinds of [`evidence`].
-const CHECKS: [&str; 4] = [replays::OF_HEADLINE, replays::OF_EXPLANATION, steps::NEXT, evidence::PAUSES];
+type Checks = Vec<(&'static str, Check)>;
 
-fn set_up(seed: u64, random: &mut Random) -> (Lab, String) {
-    let mut lab = lab();
-    let modes = headline::choices(lab.run(Side::A), Phrase::Replication);
-    // Elections and failovers have the most kinds of cause.
-    let mode = [modes[(seed / 2) as usize % modes.len()].id, pick(random, &["raft", "failover"])]
-        [usize::from(seed % 4 == 3)];
-    let (nodes, is_sharded) = (pick(random, &["3", "3", "5", "9"]), seed % 7 == 6);
-    let placement =
-        if nodes == "3" { "continents" } else { pick(random, &["continents", "world", "two-data-centres"]) };
-    lab.switch_mode(Side::A, mode);
-    for (phrase, id) in [(Phrase::Nodes, nodes), (Phrase::Placement, placement)] {
-        if headline::choices(lab.run(Side::A), phrase).iter().any(|choice| choice.id == id) {
-            lab.apply(|lab| lab.choose_entry(Side::A, phrase, id));
-        }
-    }
-    if is_sharded {
-        lab.shard_by(Side::A, "range");
-    }
-    settle(&mut lab);
-    play_on(&mut lab, 3_000);
-    (lab, format!("seed {seed}: {mode}, {nodes} nodes, {placement}, sharded: {is_sharded}"))
+/// Each of these has to meet a case, besides the kinds of [`evidence`] and [`steps`].
+const COMMON: [&str; 18] = [
+    replays::OF_HEADLINE,
+    replays::OF_EXPLANATION,
+    steps::NEXT,
+    evidence::PAUSES,
+    list::REQUEST_ONCE,
+    list::OWN_REASON,
+    list::ROLE,
+    list::NAMES,
+    values::ONE_NAME,
+    values::SAME_VALUE,
+    values::SAME_WINNER,
+    values::REPAIR,
+    lag::LAG,
+    lag::CACHE,
+    summaries::CLIENTS,
+    summaries::SEPARATED,
+    summaries::KEYS,
+    summaries::SHARDS,
+];
+
+const TRUE_HEADLINE: &str = "sequences with a true cause in a headline";
+const RIGHT_HEADLINE: &str = "sequences with a true cause in a headline, and no false one";
+const TRUE_WHY: &str = "sequences with a true cause in “Why?”";
+const RIGHT_WHY: &str = "sequences with a true cause in “Why?”, and no false one";
+
+/// The checks of one screen.
+#[derive(Default)]
+struct Report {
+    /// Each that holds is a true cause.
+    causes: Checks,
+    /// Each that is violated is a false cause, but one that holds states no cause.
+    claims: Checks,
+    /// These are about how a run is told.
+    wording: Checks,
+    shown: String,
 }
 
-fn any_fault(lab: &Lab, random: &mut Random) -> Action {
+fn check_headline(lab: &mut Lab, is_replayed: bool) -> Report {
+    let status = lab.status(Side::A).expect("results are shown");
+    let result = words(&lab.result_headline().expect("results are shown").status.text);
+    let (run, text) = (lab.run(Side::A), words(&format!("{} {}", status.text, status.detail)));
+    let mut causes: Checks = status.causes.iter().map(|cause| evidence::check(run, cause, None)).collect();
+    causes.extend(lag::check_headline(run, &status));
+    causes.push((lag::DISTANCE, lag::check_distance(run, &result)));
+    causes.extend(is_replayed.then(|| (replays::OF_HEADLINE, replays::check_headline(run, &status))));
+    let claims = vec![
+        (evidence::NAMES, evidence::check_names(run, &status)),
+        (summaries::NEEDED, summaries::check_needed(lab, &status)),
+        (summaries::SHARDS, summaries::check_paused_shards(run, &text)),
+    ];
+    let wording = vec![
+        (evidence::PAUSES, evidence::check_pauses(run, &status)),
+        (summaries::CLIENTS, summaries::check_clients(run, &text)),
+        (summaries::SEPARATED, summaries::check_separated(run, &text)),
+        (summaries::KEYS, summaries::check_keys(run, &text)),
+    ];
+    Report { causes, claims, wording, shown: format!("  at {} ms: {text}", run.session.now().as_ms()) }
+}
+
+/// The stepper has to be open.
+fn check_why(lab: &mut Lab) -> Report {
+    let mut report = Report::default();
+    let Some(opened_at) = stepper::position(lab) else { return report };
+    let (answer, mut has_own_reason) = (stepper::answer(lab), Vec::new());
+    let Report { causes, claims, wording, shown } = &mut report;
+    let steps = stepper::walk(lab, &mut |lab, step, earlier| {
+        let (headline, picture) = (lab.status(Side::A).unwrap_or_default(), lab.picture(Side::A));
+        let run = lab.run(Side::A);
+        has_own_reason.push(step.reason != words(&headline.text));
+        causes.extend(steps::check_reasons(run, step, earlier.first().unwrap_or(step).at));
+        claims.push((list::ROLE, list::check_role(run, step)));
+        claims.push((list::OWN_REASON, list::check_reason(run, step, &headline)));
+        wording.extend(list::check_place(run, step, earlier));
+        wording.push((list::NAMES, list::check_names(run, step)));
+        wording.push((summaries::SEPARATED, summaries::check_separated(run, &step.text)));
+        wording.extend(values::check_step(run, step, &picture));
+        let winner = answer.as_ref().map(|answer| values::check_winner(run, step, earlier, answer, &picture));
+        wording.extend(winner.map(|check| (values::SAME_WINNER, check)));
+        *shown += &format!("\n  {} ({} ms)", step.text, step.at.as_ms());
+    });
+    let end = stepper::end(lab);
+    lab.run_mut(Side::A).seek(end, u64::MAX);
+    lab.apply(|lab| lab.workspace.refresh(Side::A));
     let run = lab.run(Side::A);
-    let [any, other] = [(); 2].map(|()| pick(random, &run.members()));
-    let node = run.leader().filter(|_| random.chance(0.5)).unwrap_or(any);
-    let site = run.site_of(node.into()).unwrap_or(SiteId(0));
-    match random.below(22) {
-        0..5 => Action::Site(site, SiteAction::CutOff),
-        5..9 if node != other => Action::Cut(node.into(), other.into()),
-        9..11 if node != other => Action::CutOneWay(other.into(), node.into()),
-        11..13 => Action::Pause(node),
-        13 => Action::Wipe(node),
-        14 => Action::SetNetwork(LinkQuality { loss: 0.4, ..run.scenario_now().network }),
-        15 => Action::Cut(ClientId(0).into(), run.frame.clients[0].home.into()),
-        16 | 17 => {
-            let sites: Vec<_> = run
-                .occupied_sites()
-                .into_iter()
-                .filter(|other| *other == site || random.chance(0.3))
-                .collect();
-            let (inside, outside): (Vec<_>, Vec<_>) = run
-                .names
-                .endpoints()
-                .into_iter()
-                .partition(|end| run.site_of(*end).is_some_and(|own| sites.contains(&own)));
-            if outside.is_empty() { Action::Crash(node) } else { Action::Partition(vec![inside, outside]) }
+    wording.push((steps::NEXT, steps::check_next(run, &steps, opened_at)));
+    wording.push((values::REPAIR, values::check_repairs(run, &steps)));
+    claims.extend(
+        steps.iter().map(|step| (summaries::SHARDS, summaries::check_paused_shards(run, &step.text))),
+    );
+    if let Some(answer) = &answer {
+        let own: Vec<_> =
+            steps.iter().zip(has_own_reason).filter_map(|(step, is_own)| is_own.then_some(step)).collect();
+        causes.push((replays::OF_EXPLANATION, replays::check_explanation(run, answer)));
+        causes.extend(lag::check_answer(run, answer, &own));
+        if let Subject::Unserved(op) = answer.subject {
+            causes.extend(answer.causes.iter().map(|cause| evidence::check(run, cause, Some(op))));
         }
-        _ => Action::Crash(node),
+        wording.extend(values::check_answer(run, answer, &steps));
+        let bars: Vec<&str> = answer.bars.iter().map(|bar| bar.text.as_str()).collect();
+        *shown += &format!("\n  {}: {} {bars:?}", answer.title, answer.sentence);
     }
+    report
 }
 
 impl Tally {
-    fn check_headline(&mut self, lab: &mut Lab, is_replayed: bool, log: &[String]) {
-        let status = lab.status(Side::A).expect("results are shown");
-        let (run, shown) = (
-            lab.run(Side::A),
-            format!("  at {} ms: {}", lab.run(Side::A).session.now().as_ms(), status.text),
-        );
-        for cause in &status.causes {
-            let (kind, check) = evidence::check(run, cause, None);
-            self.record(kind, check, &shown, log);
-        }
-        self.record(evidence::NAMES, evidence::check_names(run, &status), &shown, log);
-        self.record(evidence::PAUSES, evidence::check_pauses(run, &status), &shown, log);
-        if is_replayed {
-            self.record(replays::OF_HEADLINE, replays::check_headline(run, &status), &shown, log);
-        }
-    }
-
-    fn check_why(&mut self, lab: &mut Lab, log: &[String]) {
-        let why = lab.status(Side::A).and_then(|status| status.why);
-        lab.apply(|lab| lab.explain.stepper.open_at(&mut lab.workspace, Side::A, why, Start::First));
-        settle(lab);
-        lab.tick(16.0, &mut || true);
-        settle(lab);
-        for (rule, check, shown) in steps::check(lab) {
+    /// Notes in `seen` whether the report has a true cause, and whether it has a false one.
+    fn add(
+        &mut self,
+        Report { causes, claims, wording, shown }: Report,
+        seen: &mut [bool; 2],
+        log: &[String],
+    ) {
+        seen[0] |= causes.iter().any(|(_, check)| matches!(check, Check::Holds));
+        seen[1] |= causes.iter().chain(&claims).any(|(_, check)| matches!(check, Check::Violated(_)));
+        for (rule, check) in causes.into_iter().chain(claims).chain(wording) {
             self.record(rule, check, &shown, log);
         }
-        lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
-        settle(lab);
     }
 
-    fn overlap_faults(&mut self, seed: u64, log: &mut Vec<String>) {
-        let mut random = stream(seed, Purpose::Trials, 1, 0);
-        let (mut lab, description) = set_up(seed, &mut random);
-        log.push(description);
-        let mut does = |tally: &mut Self, lab: &mut Lab, action: Action, ms: u64, is_last: bool| {
-            log.push(format!("{action:?} at {} ms", lab.run(Side::A).session.now().as_ms()));
-            lab.act(action);
-            for is_end in [false, true] {
-                play_on(lab, ms / 2);
-                tally.frames += 1;
-                tally.check_headline(lab, is_last && is_end, log);
+    fn play_sequence(&mut self, seed: u64, log: &mut Vec<String>) {
+        let [mut headline, mut why] = [[false; 2]; 2];
+        sequences::play(seed, log, &mut |lab, is_thorough, log| {
+            self.frames += 1;
+            self.add(check_headline(lab, is_thorough), &mut headline, log);
+            if is_thorough {
+                stepper::open(lab);
+                self.add(check_why(lab), &mut why, log);
+                stepper::close(lab);
             }
-            if is_last {
-                tally.check_why(lab, log);
-            }
-        };
-        for left in (0..2 + random.below(3)).rev() {
-            let ms = if left == 0 { 3_600 } else { pick(&mut random, &[200, 1_200, 2_600, 5_000]) };
-            let fault = any_fault(&lab, &mut random);
-            does(self, &mut lab, fault, ms, left == 0);
-        }
-        let stopped = lab.run(Side::A).frame.nodes.iter().filter_map(|node| match node.status {
-            netsplit_sim::frame::Status::Up => None,
-            netsplit_sim::frame::Status::Down => Some(Action::Restart(node.id)),
-            netsplit_sim::frame::Status::Paused => Some(Action::Resume(node.id)),
         });
-        let mut repairs: Vec<Action> = stopped.collect();
-        repairs.insert(random.below(repairs.len() as u64 + 1) as usize, Action::HealAll);
-        for (left, repair) in (0..repairs.len()).rev().zip(repairs) {
-            does(self, &mut lab, repair, if left == 0 { 3_000 } else { 600 }, left == 0);
+        for ([has_true, has_false], any, only) in
+            [(headline, TRUE_HEADLINE, RIGHT_HEADLINE), (why, TRUE_WHY, RIGHT_WHY)]
+        {
+            *self.sequences.entry(any).or_default() += usize::from(has_true);
+            *self.sequences.entry(only).or_default() += usize::from(has_true && !has_false);
         }
     }
 }
 
 #[test]
 fn a_few_overlapping_faults_get_no_false_cause() {
-    Tally::of(3..4, Tally::overlap_faults);
+    Tally::of(3..4, Tally::play_sequence);
 }
 
 #[test]
 #[ignore = "slow"]
 fn every_stated_cause_is_real() {
     let seeds = chosen_seeds();
-    let tally = Tally::of(seeds.clone(), Tally::overlap_faults);
+    let tally = Tally::of(seeds.clone(), Tally::play_sequence);
     let kinds = evidence::COMMON
         .iter()
         .chain(&steps::COMMON)
-        .chain(&CHECKS)
+        .chain(&COMMON)
         .filter(|_| seeds.end - seeds.start >= 100);
     for kind in
         kinds.chain(evidence::RARE.iter().chain(&steps::RARE).filter(|_| seeds.end - seeds.start >= 500))

@@ -1,5 +1,6 @@
 //! Replays a run with only the faults that a sentence blames, and without any.
 
+use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::describe::fault_spans::is_fault;
 use netsplit_scenario::metrics::meters::is_served;
 use netsplit_scenario::model::Step;
@@ -10,13 +11,9 @@ use netsplit_sim::time::Span;
 
 use super::super::recount::{DEADLINE, is_acknowledged_write, is_stale};
 use super::evidence::takeovers;
+use super::stepper::{Answer, Look};
 use super::*;
-use crate::explain::stepper::Answer;
-use crate::explain::why::bars::Look;
-use crate::results::status::Status;
 use crate::state::page::emphasis::plain;
-use crate::state::run::Run;
-use crate::state::run::causes::Subject;
 use crate::state::run::causes::cause::{Cause, Mishap};
 
 pub(super) const OF_HEADLINE: &str = "the headline's faults alone cause its outcome, and it needs a fault";
@@ -141,12 +138,13 @@ pub(super) fn check_headline(run: &Run, status: &Status) -> Check {
         }
         Some(Subject::StaleRead(_)) => has_long_lag,
         Some(Subject::Unserved(_)) => has_unserved,
-        _ if status.causes.iter().any(is_outage) && status.tone == crate::results::status::Tone::Failed => {
-            has_unserved
-        }
+        _ if status.causes.iter().any(is_outage) && status.tone == Tone::Failed => has_unserved,
         _ => return Check::NoCase,
     };
-    if !outcome(&run.session, since) {
+    // A node that joins or leaves can delay requests without any fault.
+    let is_reshaped =
+        script.last().is_some_and(|step| matches!(step.action, StepAction::Do(Action::Reshape(_))));
+    if is_reshaped || !outcome(&run.session, since) {
         return Check::NoCase;
     }
     // Earlier faults have decided which node leads, and the sentence takes that as given.
@@ -159,7 +157,9 @@ pub(super) fn check_headline(run: &Run, status: &Status) -> Check {
             })
     };
     // Clients that compete for a lock wait without any fault, but some of them get it.
-    let without_any = if plain(&status.text).starts_with("No write") { has_no_write } else { outcome };
+    let is_lock = run.session.profile().coordinator == Coordinator::LockHolder;
+    let without_any =
+        if is_lock || plain(&status.text).starts_with("No write") { has_no_write } else { outcome };
     // Which keys are read when is a matter of chance, so the replay's longest lag may be shorter.
     let is_stale = matches!(status.why, Some(Subject::StaleRead(_)));
     let outcome = |session: &Session, since| {
@@ -172,9 +172,10 @@ pub(super) fn check_headline(run: &Run, status: &Status) -> Check {
 }
 
 /// The playhead has to be at the end of the steps.
-pub(super) fn check_explanation(run: &Run, subject: Subject, answer: &Answer) -> Check {
+pub(super) fn check_explanation(run: &Run, answer: &Answer) -> Check {
+    let subject = answer.subject;
     let blamed: Vec<Time> =
-        answer.explanation.bars.iter().filter(|bar| bar.look == Look::Fault).map(|bar| bar.from).collect();
+        answer.bars.iter().filter(|bar| bar.look == Look::Fault).map(|bar| bar.from).collect();
     let (Subject::StaleRead(op)
     | Subject::Unserved(op)
     | Subject::LostWrite(op)

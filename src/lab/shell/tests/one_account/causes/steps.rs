@@ -1,16 +1,13 @@
-//! Presses Next through the open stepper, and checks each step's words against the run at that step.
+//! Checks each step's reason against the run at that step, and that no fault, repair or takeover lacks a step.
 
 use netsplit_protocols::profile::recovery::{MessageRole, NoteRole};
 use netsplit_sim::frame::Status as NodeStatus;
 use netsplit_sim::trace::{Event, EventKind};
 
 use super::super::recount::{DEADLINE, is_fault_or_repair};
-use super::evidence::{applied_at, events, has_word, takeovers, talks};
+use super::evidence::{applied_at, events, takeovers, talks};
+use super::stepper::Step;
 use super::*;
-use crate::explain::stepper::sequence::Stop;
-use crate::state::page::emphasis::plain;
-use crate::state::run::Run;
-use crate::state::run::causes::Subject;
 use crate::units;
 
 pub(super) const NEXT: &str =
@@ -31,12 +28,16 @@ const REFUSED: &str = "It got no response from ";
 /// The node whose name follows these words.
 fn named_after(run: &Run, text: &str, words: &str) -> Option<NodeId> {
     let rest = text.split_once(words)?.1;
-    let is_it =
-        |node: &NodeId| rest.starts_with(run.node_name(*node)) && has_word(rest, run.node_name(*node));
-    run.members().into_iter().filter(is_it).max_by_key(|node| run.node_name(*node).len())
+    let names = run
+        .frame
+        .nodes
+        .iter()
+        .flat_map(|node| [run.node_name(node.id), run.names.node(node.id)].map(|name| (name, node.id)));
+    let named = names.filter(|(name, _)| rest.starts_with(name) && has_word(rest, name));
+    named.max_by_key(|(name, _)| name.len()).map(|(_, node)| node)
 }
 
-fn is_true(run: &Run, stop: &Stop, text: &str, kind: &str, start: Time) -> Option<bool> {
+fn is_true(run: &Run, step: &Step, text: &str, kind: &str, start: Time) -> Option<bool> {
     let (now, node) = (run.session.now(), named_after(run, &format!(">{text}"), ">")?);
     let took_over = takeovers(run).into_iter().rfind(|(at, _)| *at < now);
     let since = took_over.map_or(start, |(at, _)| at.max(start));
@@ -74,7 +75,7 @@ fn is_true(run: &Run, stop: &Stop, text: &str, kind: &str, start: Time) -> Optio
         STEPPED_DOWN => 2 * voters.iter().filter(|other| talks(run, node, **other)).count() <= voters.len(),
         LEARNED => {
             let (trace, other) = (run.session.cluster().trace(), named_after(run, text, LEARNED)?);
-            let note = trace[stop.step.event?.index()];
+            let note = trace[step.event?.index()];
             matches!(note.kind, EventKind::Noted { note, .. } if run.roles.note(note) == Some(NoteRole::SteppedDown))
                 && matches!(trace[note.cause.index()].kind, EventKind::Delivered { from, to, .. } if (from, to) == (other.into(), node.into()))
         }
@@ -130,67 +131,32 @@ fn required(run: &Run, first: Time) -> Vec<Time> {
     script.map(|step| step.at).chain(leaders).filter(|at| *at >= start).collect()
 }
 
-/// Each check with its rule, and the step that it is about.
-pub(super) fn check(lab: &mut Lab) -> Vec<(&'static str, Check, String)> {
-    let Some((sequence, opened_at)) = lab.explain.stepper.current() else { return Vec::new() };
-    let (stops, mut checks) = (sequence.stops.clone(), Vec::new());
-    let list: String = stops
-        .iter()
-        .map(|stop| format!("\n  {} ({} ms)", plain(&stop.step.text), stop.step.at.as_ms()))
-        .collect();
-    let mut visited = Vec::new();
-    loop {
-        settle(lab);
-        let stop = &stops[lab.explain.stepper.current().expect("it stays open").1];
-        let text = plain(&format!("{} {}", stop.lead, lab.step_reason())).replace('\u{a0}', " ");
-        let run = lab.run(Side::A);
-        visited.push(run.session.now());
-        for kind in COMMON.into_iter().chain(RARE).filter(|kind| text.contains(kind)) {
-            let check = match is_true(run, stop, &text, kind, stops[0].step.at) {
-                Some(true) => Check::Holds,
-                None if !stop.lead.starts_with(char::is_alphabetic)
-                    || stop.lead.contains(" and ")
-                    || run.names.sites.iter().any(|site| stop.lead.starts_with(site))
-                        && named_after(run, &format!(">{text}"), ">").is_none() =>
-                {
-                    Check::NoCase
-                }
-                _ => Check::Violated(format!("This isn't true at {} ms: {text}", run.session.now().as_ms())),
-            };
-            checks.push((kind, check, list.clone()));
+/// Checks each kind of cause that a step states. `start` is the time of the first step.
+pub(super) fn check_reasons(run: &Run, step: &Step, start: Time) -> Checks {
+    let text = format!("{} {}", step.lead, step.reason);
+    let is_about_several = !step.lead.starts_with(char::is_alphabetic)
+        || step.lead.contains(" and ")
+        || run.names.sites.iter().any(|site| step.lead.starts_with(site))
+            && named_after(run, &format!(">{text}"), ">").is_none();
+    let check = |kind| match is_true(run, step, &text, kind, start) {
+        None if is_about_several => Check::NoCase,
+        holds => {
+            Check::that(holds == Some(true), || format!("This isn't true at {} ms: {text}", step.at.as_ms()))
         }
-        if !lab.apply(|lab| lab.explain.stepper.go(&mut lab.workspace, true)) {
-            break;
-        }
-    }
-    let (subject, end) = (lab.explain.stepper.subject(), lab.explain.stepper.end());
-    lab.run_mut(Side::A).seek(end, u64::MAX);
-    lab.apply(|lab| lab.workspace.refresh(Side::A));
-    let run = lab.run(Side::A);
-    let missing: Vec<Time> =
-        required(run, stops[0].step.at).into_iter().filter(|at| !visited.contains(at)).collect();
-    let is_whole = opened_at == 0 && missing.is_empty();
-    let check = if is_whole {
-        Check::Holds
-    } else {
-        Check::Violated(format!("It opened at {opened_at}, and skipped {missing:?}."))
     };
-    checks.push((NEXT, check, list));
-    if let Some((subject, answer)) =
-        subject.zip(lab.explain.stepper.current().and_then(|(sequence, _)| sequence.answer.as_ref()))
-    {
-        let bars: Vec<&str> = answer.explanation.bars.iter().map(|bar| bar.text.as_str()).collect();
-        let shown = format!("  {}: {} {bars:?}", answer.explanation.title, answer.explanation.says);
-        checks.push((
-            replays::OF_EXPLANATION,
-            replays::check_explanation(run, subject, answer),
-            shown.clone(),
-        ));
-        for cause in &answer.explanation.causes {
-            let Subject::Unserved(op) = subject else { continue };
-            let (kind, check) = evidence::check(run, cause, Some(op));
-            checks.push((kind, check, shown.clone()));
-        }
-    }
-    checks
+    COMMON
+        .into_iter()
+        .chain(RARE)
+        .filter(|kind| text.contains(kind))
+        .map(|kind| (kind, check(kind)))
+        .collect()
+}
+
+/// The playhead has to be at the end of the steps.
+pub(super) fn check_next(run: &Run, steps: &[Step], opened_at: usize) -> Check {
+    let mut missing = required(run, steps[0].at);
+    missing.retain(|at| steps.iter().all(|step| step.at != *at));
+    Check::that(opened_at == 0 && missing.is_empty(), || {
+        format!("It opened at {opened_at}, and skipped {missing:?}.")
+    })
 }

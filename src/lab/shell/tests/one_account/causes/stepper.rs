@@ -1,0 +1,103 @@
+//! Operates the stepper, and reads what it shows as plain values. No other file of `causes` knows the stepper's types.
+
+use netsplit_sim::ids::EventId;
+
+use super::*;
+use crate::explain::stepper::Start;
+pub(super) use crate::explain::why::bars::Look;
+use crate::state::run::causes::Subject;
+use crate::state::run::causes::cause::Cause;
+
+pub(super) struct Step {
+    pub(super) at: Time,
+    /// `None` if it describes the present.
+    pub(super) event: Option<EventId>,
+    /// Its line in the list.
+    pub(super) text: String,
+    pub(super) lead: String,
+    pub(super) reason: String,
+}
+
+/// A row of the chart.
+pub(super) struct Bar {
+    pub(super) look: Look,
+    pub(super) text: String,
+    pub(super) from: Time,
+}
+
+pub(super) struct Answer {
+    pub(super) subject: Subject,
+    pub(super) title: String,
+    pub(super) sentence: String,
+    pub(super) bars: Vec<Bar>,
+    pub(super) causes: Vec<Cause>,
+}
+
+pub(super) fn wait_for_steps(lab: &mut Lab) {
+    settle(lab);
+    lab.tick(16.0, &mut || true);
+    settle(lab);
+}
+
+/// Clicks the headline's “Why?”.
+pub(super) fn open(lab: &mut Lab) {
+    let why = lab.status(Side::A).and_then(|status| status.why);
+    lab.apply(|lab| lab.explain.stepper.open_at(&mut lab.workspace, Side::A, why, Start::First));
+    wait_for_steps(lab);
+}
+
+pub(super) fn close(lab: &mut Lab) {
+    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
+    settle(lab);
+}
+
+/// The index of the current step. `None` if there are no steps.
+pub(super) fn position(lab: &Lab) -> Option<usize> {
+    lab.explain.stepper.current().map(|(_, index)| index)
+}
+
+pub(super) fn is_folded(lab: &Lab) -> bool {
+    lab.explain
+        .stepper
+        .current()
+        .is_some_and(|(sequence, _)| sequence.stops.iter().any(|stop| stop.is_folded))
+}
+
+/// The moment up to which it has steps.
+pub(super) fn end(lab: &Lab) -> Time {
+    lab.explain.stepper.end()
+}
+
+/// Clicks Next up to the last step. `visit` sees the lab at each step, after the earlier ones.
+pub(super) fn walk(lab: &mut Lab, visit: &mut dyn FnMut(&mut Lab, &Step, &[Step])) -> Vec<Step> {
+    let mut steps = Vec::new();
+    loop {
+        settle(lab);
+        let reason = words(&lab.step_reason());
+        let (sequence, index) = lab.explain.stepper.current().expect("it stays open");
+        let stop = &sequence.stops[index];
+        let (text, lead) = (words(&stop.step.text), words(&stop.lead));
+        let step = Step { at: stop.step.at, event: stop.step.event, text, lead, reason };
+        visit(lab, &step, &steps);
+        steps.push(step);
+        if !lab.apply(|lab| lab.explain.stepper.go(&mut lab.workspace, true)) {
+            return steps;
+        }
+    }
+}
+
+pub(super) fn answer(lab: &Lab) -> Option<Answer> {
+    let explanation = &lab.explain.stepper.current()?.0.answer.as_ref()?.explanation;
+    let bars = explanation.bars.iter().map(|bar| Bar {
+        look: bar.look,
+        text: words(format!("{} {}", bar.who, bar.text).trim_start()),
+        from: bar.from,
+    });
+    Some(Answer {
+        subject: lab.explain.stepper.subject()?,
+        title: words(&explanation.title),
+        sentence: words(&explanation.says),
+        bars: bars.collect(),
+        causes: explanation.causes.clone(),
+    })
+}
