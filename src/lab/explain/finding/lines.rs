@@ -2,6 +2,7 @@
 
 use netsplit_protocols::profile::recovery::{Mechanism, NoteRole};
 use netsplit_scenario::Scenario;
+use netsplit_scenario::describe::fault_spans::{Fault, FaultSpan, fault_spans};
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{Call, Operation, Outcome};
@@ -184,11 +185,11 @@ fn leads_before(run: &Run, node: NodeId, event: EventId) -> bool {
         _ => None,
     });
     let (since, leads) = latest.unwrap_or((Default::default(), run.has_primary() && node == NodeId(0)));
-    // An elected leader restarts as a follower.
-    let has_restarted = |step: &netsplit_scenario::model::Step| {
-        (since..at).contains(&step.at) && step.action == StepAction::Do(Action::Restart(node))
+    // An elected leader forgets its role in a crash.
+    let has_crashed = |span: &FaultSpan| {
+        (span.fault, span.endpoint) == (Fault::Down, Some(node.into())) && (since..at).contains(&span.from)
     };
-    leads && (run.has_primary() || !run.session.played_scenario().script.iter().any(has_restarted))
+    leads && (run.has_primary() || !fault_spans(&run.session.played_scenario()).iter().any(has_crashed))
 }
 
 fn client_names(run: &Run, clients: impl Iterator<Item = ClientId>) -> String {

@@ -85,8 +85,10 @@ pub(super) fn explain_missed(
                     [write, source].map(|one| run.value_name(one.call.key(), one.call.writes()));
                 texts::sent_first_but_newer(newer, older)
             });
-            let sentences: Vec<String> =
-                [gap, miss.as_ref().map(|miss| run.describe_miss(miss)), order].into_iter().flatten().collect();
+            let sentences: Vec<String> = [gap, miss.as_ref().map(|miss| run.describe_miss(miss)), order]
+                .into_iter()
+                .flatten()
+                .collect();
             let mut bars = Vec::from_iter(miss.as_ref().and_then(|miss| bar_of(run, write, read, miss)));
             bars.push(Bar::of_request(run, write, Look::Plain));
             Finding { bars, says: sentences.join(" "), ..Finding::default() }

@@ -91,7 +91,7 @@ fn less_loss_on_all_links_than_on_one_is_still_a_fault() {
 }
 
 #[test]
-fn a_long_list_folds_its_middle_but_keeps_the_cause_of_a_takeover() {
+fn the_time_bar_marks_only_the_latest_steps_of_a_long_list() {
     let mut lab = three_cities("raft");
     let slow_down = |lab: &mut Lab, times: u32| {
         (2..2 + times).for_each(|slow| _ = after(lab, Action::Slow(NodeId(1), slow), 10));
@@ -102,8 +102,7 @@ fn a_long_list_folds_its_middle_but_keeps_the_cause_of_a_takeover() {
     play_on(&mut lab, 3_000);
     let screen = Screen::of(&mut lab, Side::A);
     let (shown, all) = screen.story.as_ref().unwrap();
-    assert!(shown.len() == 9 && all.len() > 19, "{screen}");
-    assert_eq!((shown[2].number, shown[2].text.as_str()), (9, "Ashburn, the leader, crashed"));
+    assert!(shown.len() == 16 && all.len() > 19 && shown[15].number == all.len(), "{screen}");
 }
 
 #[test]

@@ -499,9 +499,9 @@ fn story_is_stable(screen: &Screen, recount: &Recount<'_>, earlier: Option<&Scre
 }
 
 fn takeovers_have_causes(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
-    let Some((shown, all)) = &screen.story else { return NoCase };
+    let Some((_, all)) = &screen.story else { return NoCase };
     let Some(takeover) =
-        shown.iter().rfind(|row| has_any(&row.text, &[" won ", " became the primary", " became the leader"]))
+        all.iter().rfind(|row| has_any(&row.text, &[" won ", " became the primary", " became the leader"]))
     else {
         return NoCase;
     };
@@ -518,7 +518,7 @@ fn takeovers_have_causes(screen: &Screen, recount: &Recount<'_>, _: Option<&Scre
             && matches!(step.action, StepAction::Do(Action::Crash(node) | Action::Pause(node) | Action::Wipe(node)) if Some(node) == old)
     };
     let Some(cause) = recount.steps.iter().rfind(stops_it) else { return NoCase };
-    require(shown.iter().any(|row| row.at == cause.at && row.number < takeover.number), || {
+    require(all.iter().any(|row| row.at == cause.at && row.number < takeover.number), || {
         format!("It lacks {cause:?}.")
     })
 }

@@ -8,7 +8,7 @@ use netsplit_sim::ids::EventId;
 
 use super::super::returning::tab::Tab;
 use super::super::*;
-use crate::explain::story::step::Step;
+use crate::explain::finding::step::Step;
 use crate::explain::why::lost_writes;
 use crate::map::picture::ClientLatency;
 use crate::results::meters::numbers::{Headline, Kind, Number};
@@ -118,7 +118,11 @@ fn rows(lab: &Lab, steps: &[Step]) -> Vec<Row> {
 }
 
 fn unfolded_rows(lab: &mut Lab) -> Vec<Row> {
-    let steps = lab.explain.story.all_steps(&lab.workspace, &|run| lab.explain.watch.steps(run), Time::MAX);
+    let steps = lab.explain.story.all_steps(
+        &lab.workspace,
+        &|run| lab.explain.watch.steps(run, Time::MAX),
+        Time::MAX,
+    );
     rows(lab, &steps)
 }
 
@@ -148,7 +152,7 @@ impl Screen {
             (shown, all)
         });
         let last = lab.explain.story.steps().last().filter(|step| step.event.is_none());
-        let listed = lab.explain.stepper.current().map_or(0, |(sequence, _)| sequence.stops.len());
+        let listed = lab.explain.stepper.current().map_or(0, |(finding, _)| finding.steps.len());
         let run = lab.run(side);
         let cards = picture.clients.iter().map(|mark| Card {
             client: mark.client,

@@ -86,7 +86,7 @@ fn a_story_reaches_back_to_a_fault_that_was_repaired_long_ago() {
     let mut lab = lab();
     assert!(lab.load(netsplit_scenario::format::text::parse(file).unwrap()));
     play_on(&mut lab, 32_000);
-    assert_in_order(&why(&mut lab), &["n3 was cut off", "c1 writes", "healed", "n2", "stale value"]);
+    assert_in_order(&why(&mut lab), &["n3 was cut off", "c1’s write", "healed", "n2", "stale value"]);
 }
 
 #[test]

@@ -11,6 +11,7 @@ use super::super::recount::{DEADLINE, is_acknowledged_write, is_fault_or_repair}
 use super::*;
 use crate::state::page::emphasis::plain;
 use crate::state::run::causes::cause::{Cause, Mishap, Shortfall};
+use crate::state::run::causes::stale::Miss;
 
 pub(super) const NAMES: &str = "a reason has causes, and names only their nodes and sites";
 pub(super) const PAUSES: &str = "a pause of some clients names them all";
@@ -254,12 +255,9 @@ pub(in super::super) fn check(run: &Run, cause: &Cause, request: Option<OpId>) -
                 has_missed(run, *read, *write) && !has_crossed && side.len() < run.frame.nodes.len(),
             )
         }
-        Cause::Lag { write, read, node } => (
-            "lag",
-            has_missed(run, *read, *write)
-                && applied_at(run, *write, *node).is_none_or(|at| at > operation(run, *read).invoked),
-        ),
-        Cause::Cached(read) => ("cached", operation(run, *read).node.is_none()),
+        Cause::Missed { write, read, miss } => {
+            check_miss(run, operation(run, *write), operation(run, *read), miss)
+        }
         Cause::Failover(write, one) => {
             let is_in_order =
                 applied_at(run, *write, one.old).is_none_or(|at| (at > one.at) == one.accepted_afterwards);
@@ -281,6 +279,31 @@ pub(in super::super) fn check(run: &Run, cause: &Cause, request: Option<OpId>) -
         }
     };
     (kind, if holds { Check::Holds } else { Check::Violated(format!("This isn't true: {cause:?}")) })
+}
+
+fn check_miss(run: &Run, write: &Operation, read: &Operation, miss: &Miss) -> (&'static str, bool) {
+    let had_it = |node: NodeId| applied_at(run, write.id, node).is_some_and(|at| at <= read.invoked);
+    let lacked_it = |node: NodeId| path(run, read).contains(&node) && !had_it(node);
+    let (cluster, end) = (run.session.cluster(), read.returned.unwrap());
+    let (kind, holds) = match *miss {
+        Miss::Cached => ("cached", read.node.is_none()),
+        Miss::Lag(node) => ("lag", lacked_it(node) && !lag::was_dropped(run, write, node, end)),
+        Miss::Lacking(node) => ("lacking", lacked_it(node)),
+        Miss::Dropped([from, to], at, cause) => {
+            let is_it = |kind| matches!(kind, EventKind::Dropped { from: a, to: b, why, .. } if (a, b, why) == (from.into(), to.into(), cause));
+            let was_dropped = events(run).any(|event| event.at == at && is_it(event.kind));
+            ("dropped", lacked_it(to) && was_dropped && (write.invoked..=end).contains(&at))
+        }
+        Miss::Wiped(node) => {
+            ("wiped", had_it(node) && cluster.wipes().iter().any(|(wiped, _)| *wiped == node))
+        }
+        Miss::Lost(lost) => ("lost", lost.op == write.id && lost.event < read.returned_event),
+        Miss::Failover(ref one) => {
+            ("missed in a failover", !had_it(one.new) && takeovers(run).contains(&(one.at, one.new)))
+        }
+        Miss::Deposed([old, new], at) => ("deposed", lacked_it(old) && takeovers(run).contains(&(at, new))),
+    };
+    (kind, holds && has_missed(run, read.id, write.id))
 }
 
 /// Whether a replica that had the write dropped it for one whose own node had never applied it before, or no replica ever had it.
@@ -322,7 +345,11 @@ fn endpoints(run: &Run, cause: &Cause) -> Vec<Endpoint> {
             .collect(),
         Cause::Request { place, .. } => vec![*place],
         Cause::TookOver(node) | Cause::Lacks(node, _) => of_nodes(&[*node]),
-        Cause::Failover(_, one) => of_nodes(&[one.old, one.new]),
+        Cause::Failover(_, one) => {
+            let script = run.session.scenario().script.iter();
+            let faults = script.filter(|step| one.fault.as_ref().is_some_and(|fault| fault.from == step.at));
+            faults.flat_map(|step| step.action.endpoints()).chain([one.old.into(), one.new.into()]).collect()
+        }
         Cause::Destroyed(lost) => {
             of_nodes(&[lost.node, lost.wiped_holder(run.session.cluster()).unwrap_or(lost.node)])
         }
@@ -337,9 +364,10 @@ fn endpoints(run: &Run, cause: &Cause) -> Vec<Endpoint> {
             // The caption of an election names its leading candidate.
             _ => of_nodes(&run.voters()),
         },
-        Cause::Separated { .. } | Cause::Lag { .. } | Cause::Cached(_) | Cause::Concurrent { .. } => {
-            Vec::new()
-        }
+        Cause::Missed { miss: Miss::Wiped(node), .. } => of_nodes(&[*node]),
+        Cause::Missed { miss: Miss::Failover(one), .. } => of_nodes(&[one.new]),
+        Cause::Missed { miss: Miss::Deposed(nodes, _) | Miss::Dropped(nodes, ..), .. } => of_nodes(nodes),
+        Cause::Separated { .. } | Cause::Missed { .. } | Cause::Concurrent { .. } => Vec::new(),
     }
 }
 

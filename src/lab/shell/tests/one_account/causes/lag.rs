@@ -15,7 +15,7 @@ pub(super) const CACHE: &str = "a cache is blamed only if it served the read";
 pub(super) const DISTANCE: &str = "a round trip that is blamed for slower writes is long enough for that";
 
 /// Whether a fault dropped a message to a replica that lacked the write: one that the write caused, or any from its first replica.
-fn was_dropped(run: &Run, write: &Operation, replica: NodeId, until: Time) -> bool {
+pub(super) fn was_dropped(run: &Run, write: &Operation, replica: NodeId, until: Time) -> bool {
     let (mut caused, mut origin) = (vec![write.invoked_event], None);
     let until = applied_at(run, write.id, replica).map_or(until, |at| at.min(until));
     let later = run.session.cluster().trace().numbered(write.invoked_event.index());
@@ -61,7 +61,7 @@ pub(super) fn check_headline(run: &Run, status: &Status) -> Vec<(&'static str, C
     let (mut writes, mut lagged) = (Vec::new(), Vec::new());
     for cause in &status.causes {
         match cause {
-            Cause::Lag { write, .. } => writes.push(&all[write.index()]),
+            Cause::Missed { write, .. } => writes.push(&all[write.index()]),
             Cause::Failover(op, one) if has_any(&text, &phrases::LAG) => {
                 lagged.push(!one.accepted_afterwards && !was_dropped(run, &all[op.index()], one.new, one.at));
             }

@@ -51,12 +51,19 @@ pub(super) fn check_place(run: &Run, step: &Step, earlier: &[Step]) -> [(&'stati
         Some(other) => Check::Violated(format!("“{}” follows “{}”.", step.text, other.text)),
         None => Check::Holds,
     };
+    let is_loss = |step: &Step| step.text.ends_with(" lost");
     let (own_op, own_event) = (op(step), event(step));
     let is_later = |other: &Step| {
         other.at > step.at || other.at == step.at && own_event.is_some() && event(other) > own_event
     };
     [
-        (ONCE, none(&|other| step.event.is_some() && other.event == step.event)),
+        // A loss is the consequence of an event, such as a wipe, and not that event again.
+        (
+            ONCE,
+            none(&|other| {
+                step.event.is_some() && other.event == step.event && is_loss(other) == is_loss(step)
+            }),
+        ),
         (REQUEST_ONCE, if own_op.is_some() { none(&|other| op(other) == own_op) } else { Check::NoCase }),
         (IN_ORDER, none(&is_later)),
     ]

@@ -123,7 +123,7 @@ fn check_why(lab: &mut Lab) -> Report {
             steps.iter().zip(has_own_reason).filter_map(|(step, is_own)| is_own.then_some(step)).collect();
         causes.push((replays::OF_EXPLANATION, replays::check_explanation(run, answer)));
         causes.extend(lag::check_answer(run, answer, &own));
-        if let Subject::Unserved(op) = answer.subject {
+        if let Subject::Unserved(op) | Subject::StaleRead(op) = answer.subject {
             causes.extend(answer.causes.iter().map(|cause| evidence::check(run, cause, Some(op))));
         }
         wording.extend(values::check_answer(run, answer, &steps));

@@ -9,7 +9,7 @@ pub(super) const LAG: [&str; 6] = [
     "replicas late",
     "before they reach every replica",
     "was lagging",
-    "hasn’t reached",
+    "before the write had reached",
 ];
 /// It follows the number of writes that lag has lost.
 pub(super) const LOST_TO_LAG: &str = " to replication lag";
@@ -22,7 +22,7 @@ pub(super) const REQUESTS: [&str; 3] = [" read", " write", " wrote"];
 pub(super) const FATES: [&str; 3] = [OVERWRITTEN, " lost", " discarded"];
 pub(super) const OVERWRITTEN: &str = "overwritten";
 /// Each precedes a value.
-pub(super) const BEFORE_VALUE: [&str; 4] = [" = ", "write of ", " read ", " wrote "];
+pub(super) const BEFORE_VALUE: [&str; 5] = [" = ", "write of ", " read ", " wrote ", " by "];
 pub(super) const BEHIND: &str = " behind";
 pub(super) const REPAIRS: [&str; 3] = ["read repair", "hint", "anti-entropy"];
 pub(super) const SEPARATES: &str = "partition separate";

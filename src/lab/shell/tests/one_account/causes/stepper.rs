@@ -3,8 +3,8 @@
 use netsplit_sim::ids::EventId;
 
 use super::*;
+pub(super) use crate::explain::finding::bars::Look;
 use crate::explain::stepper::Start;
-pub(super) use crate::explain::why::bars::Look;
 use crate::state::run::causes::Subject;
 use crate::state::run::causes::cause::Cause;
 
@@ -60,7 +60,7 @@ pub(super) fn is_folded(lab: &Lab) -> bool {
     lab.explain
         .stepper
         .current()
-        .is_some_and(|(sequence, _)| sequence.stops.iter().any(|stop| stop.is_folded))
+        .is_some_and(|(finding, _)| finding.steps.iter().any(|step| step.detail.is_folded))
 }
 
 /// The moment up to which it has steps.
@@ -73,11 +73,10 @@ pub(super) fn walk(lab: &mut Lab, visit: &mut dyn FnMut(&mut Lab, &Step, &[Step]
     let mut steps = Vec::new();
     loop {
         settle(lab);
-        let reason = words(&lab.step_reason());
-        let (sequence, index) = lab.explain.stepper.current().expect("it stays open");
-        let stop = &sequence.stops[index];
-        let (text, lead) = (words(&stop.step.text), words(&stop.lead));
-        let step = Step { at: stop.step.at, event: stop.step.event, text, lead, reason };
+        let (finding, index) = lab.explain.stepper.current().expect("it stays open");
+        let own = &finding.steps[index];
+        let [text, lead, reason] = [&own.text, &own.detail.lead, &own.detail.reason].map(|text| words(text));
+        let step = Step { at: own.at, event: own.event, text, lead, reason };
         visit(lab, &step, &steps);
         steps.push(step);
         if !lab.apply(|lab| lab.explain.stepper.go(&mut lab.workspace, true)) {
@@ -87,17 +86,14 @@ pub(super) fn walk(lab: &mut Lab, visit: &mut dyn FnMut(&mut Lab, &Step, &[Step]
 }
 
 pub(super) fn answer(lab: &Lab) -> Option<Answer> {
-    let explanation = &lab.explain.stepper.current()?.0.answer.as_ref()?.explanation;
-    let bars = explanation.bars.iter().map(|bar| Bar {
-        look: bar.look,
-        text: words(format!("{} {}", bar.who, bar.text).trim_start()),
-        from: bar.from,
-    });
+    let (finding, _) = lab.explain.stepper.current()?;
+    let bars =
+        finding.bars.iter().map(|bar| Bar { look: bar.look, text: words(&bar.step.text), from: bar.from });
     Some(Answer {
-        subject: lab.explain.stepper.subject()?,
-        title: words(&explanation.title),
-        sentence: words(&explanation.says),
+        subject: finding.subject?,
+        title: words(&finding.title),
+        sentence: words(&finding.says),
         bars: bars.collect(),
-        causes: explanation.causes.clone(),
+        causes: finding.causes.clone(),
     })
 }
