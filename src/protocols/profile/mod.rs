@@ -16,6 +16,8 @@ pub struct Profile {
     pub term: Option<&'static str>,
     /// The id of the parameter that limits how many nodes store each key. Without one, the lab counts every node as a replica.
     pub replication_factor: Option<&'static str>,
+    /// Choices that, unless they have their first value, count a quorum at each site instead of among all nodes.
+    pub quorum_scopes: &'static [&'static str],
     /// Protocols with a lower rank come first in the lab's replication menu.
     pub menu_rank: u8,
     /// The lab names a run after the first preset that matches its parameters, so the last preset must match every run.
@@ -78,6 +80,7 @@ impl Profile {
     pub const DEFAULT: Self = Self {
         term: None,
         replication_factor: None,
+        quorum_scopes: &[],
         menu_rank: u8::MAX,
         presets: &[],
         reset_by_presets: &[],

@@ -26,6 +26,7 @@ const RECOVERY: Recovery = Recovery {
 pub(crate) static PROFILE: Profile = Profile {
     term: Some("quorum"),
     replication_factor: Some("n"),
+    quorum_scopes: &["reads", "writes"],
     menu_rank: 30,
     presets: &[
         Preset {

@@ -10,7 +10,7 @@ use crate::design::setup::headline::listed;
 use crate::state::run::Run;
 use crate::state::run::account::clients::ClientState;
 use crate::state::run::causes::Subject;
-use crate::state::run::causes::cause::{Cause, Shortfall, merged};
+use crate::state::run::causes::cause::{Cause, Mishap, Shortfall, merged};
 use crate::state::run::causes::clauses::as_clause;
 use crate::state::run::causes::faults::Faults;
 use crate::state::run::causes::unserved::{Evidence, Obstacle};
@@ -138,7 +138,17 @@ fn with_cause(run: &Run, problem: &str, requests: &[OpId]) -> Option<Status> {
         Cause::Unreachable { from, .. } => from[0].client().is_some(),
         _ => matches!(cause, Cause::Stranded(_)),
     };
+    // A lasting fault stops every request that it can stop. If only some fail while messages are lost at random, it may be innocent.
+    let is_partial = |op: &OpId| {
+        run.operation(*op)
+            .is_some_and(|one| extent(&run.account.clients[one.client.index()]) == Extent::SomeRequests)
+    };
+    let names_loss =
+        causes.iter().any(|cause| matches!(cause, Cause::Request { mishap: Mishap::RandomLoss, .. }));
     let text = match main.evidence {
+        _ if !names_loss && requests.iter().all(is_partial) && Faults::now(run).message_loss().is_some() => {
+            return None;
+        }
         _ if causes.len() > CLAUSES + usize::from(has_rule(main)) => return None,
         // It would count only the clients that were traced.
         _ if requests.len() > TRACED && causes.iter().any(names_clients) => return None,
@@ -158,7 +168,7 @@ fn still_true(run: &Run, mut cause: Cause) -> Option<Cause> {
             !nodes.is_empty()
         }
         Cause::Unreachable { from, to, role } => {
-            to.retain(|to| !run.is_connected(from[0], *to));
+            to.retain(|to| !run.is_connected(from[0], *to) && run.is_present(from[0]) && run.is_present(*to));
             role.take_if(|_| run.leader().is_some_and(|leader| *to != [leader.into()]));
             !to.is_empty()
         }

@@ -131,7 +131,8 @@ impl Run {
             .clients
             .iter()
             .any(|one| [one.read_level, one.write_level] != [Default::default(); 2]);
-        let all_count = all_count && !has_own_levels;
+        let mut scopes = self.session.profile().quorum_scopes.iter();
+        let all_count = all_count && !has_own_levels && scopes.all(|id| self.parameter(node, id) == Some(0));
         let (contract, is_read) = (self.session.contract(), trace.operation.call.kind() == CallKind::Read);
         let Needs::Any(needed) = (if is_read { contract.reads } else { contract.writes }) else {
             return None;
