@@ -68,7 +68,8 @@ pub(super) fn why(nodes: &[Option<&PrimaryBackup>], carries: Carries<'_>) -> Opt
         return Some(Leaderless::Waits { leader: leader.me, reached, needed });
     }
     let best = working().max_by_key(|node| reached(node))?;
-    if !wins(best) {
+    // An operator can promote a backup by force, without a majority.
+    if best.is_automatic() && !wins(best) {
         let (reached, needed) = (reached(best) as u32 + 1, best.majority());
         return Some(Leaderless::NoMajority { reached, needed, members: best.nodes.into() });
     }

@@ -81,29 +81,40 @@ fn line(run: &Run, step: &Step) -> Option<String> {
         Fact::CaughtUp(mechanism, None) => texts::got_updates(name, mechanism_name(run, *mechanism)),
         Fact::CaughtUp(mechanism, Some(_)) => texts::caught_up(name, mechanism_name(run, *mechanism)),
         Fact::Resumed(_, scopes) => {
-            let mut keys = scopes
-                .iter()
-                .filter_map(|scope| if let Scope::Shard(key) = scope { Some(*key) } else { None });
-            let clients = scopes
-                .iter()
-                .filter_map(|scope| if let Scope::Client(one) = scope { Some(*one) } else { None });
-            match scopes[0] {
-                Scope::Cluster => texts::RESUMED.to_owned(),
-                Scope::Client(_) => texts::client_resumed(client_names(run, clients)),
-                Scope::Shard(_) => {
-                    texts::shard_resumed(shard_names(run, &mut keys).as_deref().unwrap_or(texts::A_SHARD))
+            // The step is at the first one's event.
+            let names = |scopes: &[Scope]| {
+                let mut keys = scopes
+                    .iter()
+                    .filter_map(|one| if let Scope::Shard(key) = one { Some(*key) } else { None });
+                let clients = scopes
+                    .iter()
+                    .filter_map(|one| if let Scope::Client(id) = one { Some(*id) } else { None });
+                match scopes[0] {
+                    Scope::Shard(_) => {
+                        texts::on_shards(shard_names(run, &mut keys).as_deref().unwrap_or(texts::A_SHARD))
+                    }
+                    _ => texts::for_clients(client_names(run, clients)),
                 }
+            };
+            match scopes.split_at(1) {
+                ([Scope::Cluster], _) => texts::RESUMED.to_owned(),
+                (first, []) => texts::resumed(names(first)),
+                (first, others) => texts::resumed_in_turn(names(first), names(others)),
             }
         }
         Fact::Switched(_, all) => {
-            let (clients, [old, new]) = (client_names(run, all.iter().map(|(client, _)| *client)), all[0].1);
-            if all.iter().all(|(_, nodes)| *nodes == [old, new]) {
-                texts::switched(clients, then.name(old), then.name(new))
-            } else {
-                texts::switched_nodes(clients)
+            let (client, [old, new]) = all[0];
+            let first = texts::switched(run.names.client(client), then.name(old), then.name(new));
+            match &all[1..] {
+                [] => first,
+                others => {
+                    texts::switched_later(first, client_names(run, others.iter().map(|(client, _)| *client)))
+                }
             }
         }
         Fact::Request { op, times, is_stale } => request(run, run.operation(*op)?, *times, *is_stale)?,
+        // A watched key's value is only a number.
+        Fact::AcknowledgedAlone(op, _) if run.is_watched => texts::kept_acknowledging(name, whose(run, *op)?),
         Fact::AcknowledgedAlone(op, _) => texts::kept_acknowledging(name, written(run, *op)?),
         Fact::ReachedOnly(op, nodes) => texts::reached_only(whose(run, *op)?, then.names(nodes)),
         Fact::Lag(op) => texts::lag(name, written(run, *op)?),

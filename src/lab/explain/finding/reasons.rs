@@ -71,11 +71,8 @@ fn reason(run: &Run, then: &Moment<'_>, played: &Scenario, step: &Step, earlier:
                 units::span(step.at.since(write.invoked)),
             )
         }
-        Fact::Switched(_, all) => {
-            let [left, _] = all[0].1;
-            let is_same = all.iter().all(|(_, [old, _])| *old == left);
-            texts::got_no_result(if is_same { then.name(left) } else { texts::USUAL_NODES })
-        }
+        Fact::Switched(_, all) => texts::got_no_result(then.name(all[0].1[0])),
+        Fact::Request { op, is_stale: true, .. } => run.describe_miss(&run.why_stale(*op)?.1),
         Fact::Request { op, .. } => request(run, then, run.operation(*op)?)?,
         Fact::AcknowledgedAlone(op, other) => {
             texts::only_on(whose(run, *op)?, then.name(*other), holders(run, then, run.operation(*op)?)?)
@@ -88,6 +85,7 @@ fn reason(run: &Run, then: &Moment<'_>, played: &Scenario, step: &Step, earlier:
             if is_common { texts::because(reason) } else { texts::first_because(reason) }
         }
         Fact::Overwritten(_) => texts::NEWER_TIMESTAMP_WINS.to_owned(),
+        Fact::Replaced(_) if run.has_primary() => texts::LOG_FOLLOWS_PRIMARY.to_owned(),
         Fact::Replaced(_) => texts::LOG_FOLLOWS_LEADER.to_owned(),
         Fact::Hint(_) => texts::HINTS_WAIT.to_owned(),
         Fact::Told(_) | Fact::Present(..) => return None,

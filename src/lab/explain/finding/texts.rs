@@ -33,10 +33,12 @@ texts! {
     keeps_hints(node) = "{node} began to «store hints»";
     got_updates(node, mechanism) = "{node} got updates via «{mechanism}»";
     RESUMED = "«Writes resumed»";
-    client_resumed(clients) = "«Writes resumed» for {clients}";
-    shard_resumed(shards) = "«Writes resumed» on {shards}";
+    resumed(scope) = "«Writes resumed» {scope}";
+    resumed_in_turn(first, others) = "«Writes resumed» {first}, and later {others}";
+    for_clients(clients) = "for {clients}";
+    on_shards(shards) = "on {shards}";
+    switched_later(first, clients) = "{first}, and {clients} switched later";
     switched(client, old, new) = "{client} «switched» from {old} to {new}";
-    switched_nodes(clients) = "{clients} «switched» to other nodes";
     lost(count) = "«{count} acknowledged writes were lost»";
     A_SHARD = "a shard";
     CLIENT = "client";
@@ -118,8 +120,8 @@ texts! {
     TRIED_AGAIN = " It had timed out after a round without a winner.";
     WAS_NEXT_IN_LINE = " It was the candidate because it is next in the order of nodes.";
     didnt_wait(nodes) = "⟦ It didn’t need to wait for {nodes}.⟧";
-    refused(node, reason) = " {node} refused, because {reason}.";
-    each_refused(nodes, reason) = " {nodes} refused, each because {reason}.";
+    refused(node, reason) = " {node} had refused, because {reason}.";
+    each_refused(nodes, reason) = " {nodes} had refused, each because {reason}.";
     no_response(nodes) = " It got no response from {nodes}.";
     too_few(count, voters, votes) = "because {count} of {voters} {votes} is no majority.";
     nobody_has_majority(majority, voters) = "Each node has only one vote per term, and no candidate got the {majority} of {voters} that it needs. So they have to try again.";
@@ -135,7 +137,6 @@ texts! {
     HAD_MISSED_WRITES = "The fault had kept these writes from it.";
     first_acknowledged(client, time) = "A write that {client} sent after the fault has now been acknowledged. It took {time}.";
     got_no_result(node) = "because requests to {node} had failed or gone unanswered.";
-    USUAL_NODES = "their usual nodes";
 }
 
 // Requests and values.
@@ -149,6 +150,7 @@ texts! {
     had_missed(value) = "It had missed {value}.";
     NEWER_TIMESTAMP_WINS = "The two writes were concurrent, so the replica kept the one with the newer timestamp.";
     NO_MAJORITY_HAS_IT = "That is no majority, so the write isn’t committed.";
+    LOG_FOLLOWS_PRIMARY = "The new primary’s log doesn’t have this entry, and a backup’s log has to match the primary’s.";
     LOG_FOLLOWS_LEADER = "The new leader’s log doesn’t have this entry, and a follower’s log has to match the leader’s.";
 }
 

@@ -78,7 +78,10 @@ pub(super) fn explain_missed(
         (_, Some(Miss::Lost(lost))) => explain_loss(run, write.id, Some(*lost))?,
         _ => {
             let gap = write.returned.filter(|at| is_acknowledged(write) && *at <= read.invoked);
-            let gap = gap.map(|at| texts::read_began_after(units::span(read.invoked.since(at))));
+            let gap = gap.map(|at| match at == read.invoked {
+                true => texts::READ_BEGAN_IMMEDIATELY.to_owned(),
+                false => texts::read_began_after(units::span(read.invoked.since(at))),
+            });
             // Values are numbered when they are sent, which isn't always the order in which they take effect.
             let order = source.filter(|source| source.id > write.id).map(|source| {
                 let [newer, older] =

@@ -66,6 +66,7 @@ texts! {
     CLOCK_CONDITION_TITLE = "The clock condition";
     CLOCK_CONDITION = "that timestamps follow happened-before";
     stale(client) = "{client} read a stale value";
+    READ_BEGAN_IMMEDIATELY = "The read began as soon as the write was acknowledged.";
     read_began_after(gap) = "The read began {gap} after the write was acknowledged.";
     sent_first_but_newer(newer, older) = "{newer} was sent before {older}, but the cluster ordered it later, so it is the newer value.";
     NO_PROOF = "That write was concurrent with the one that the read returned, so this read alone doesn’t violate linearizability.";
@@ -73,7 +74,7 @@ texts! {
     write_will_be_lost(client, will) = "{client}’s acknowledged write {will} be lost";
     accepted_after_failover(old, gap, new, role) = "The old {role}, {old}, committed the write {gap} after {new} had replaced it.";
     write_is_overwritten(client) = "{client}’s acknowledged write was overwritten⟦ by a concurrent write⟧";
-    last_write_wins(client, kept, lost) = "{client}’s {kept} was accepted by replicas that hadn’t seen {lost}, and it has the newer timestamp.";
+    last_write_wins(client, kept, lost) = "{client}’s {kept} was accepted where {lost} hadn’t arrived yet, and it has the newer timestamp.";
     IN_SEQUENCE = " The writes count as concurrent for that reason, even though they didn’t overlap in time.";
     OVERWRITING_IS_EXPECTED = "This is expected: last-write-wins keeps only one of two concurrent writes.";
     is_waiting(client, kind, time) = "{client}’s {kind} has been waiting for {time}";
@@ -88,8 +89,6 @@ texts! {
     NO_LEADER_YET = "The cluster hadn’t elected its first leader yet.";
     NO_RESULT_IN_TIME = "The cluster didn’t complete the request in time.";
     ONLY_AVAILABILITY = "An unserved request costs availability, but by itself it violates no consistency guarantee.";
-
-
     throughput_is_limited(reason, advice) = " Throughput is limited, because {reason}. {advice}";
 
     // Shards

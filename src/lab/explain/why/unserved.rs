@@ -15,6 +15,7 @@ use super::texts;
 use crate::explain::finding::Finding;
 use crate::explain::finding::bars::{Bar, Look};
 use crate::state::run::Run;
+use crate::state::run::causes::cause::Cause;
 use crate::state::run::causes::clauses::as_clause;
 use crate::state::run::causes::unserved::Evidence;
 use crate::{describe, units};
@@ -69,9 +70,13 @@ pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Op
             );
             finding.waits = obstacle.waits;
             if obstacle.evidence == Evidence::Own {
-                // The reason already says where the request stopped.
-                sentences.drain(..sentences.len().saturating_sub(1));
-                sentences.insert(0, texts::not_served_because(as_clause(&run.clauses(&obstacle.causes))));
+                let pause = if let [Cause::Fault(fault)] = &obstacle.causes[..] { Some(fault) } else { None };
+                // The reason is in the present tense, so a pause that is over keeps the trace's own sentences.
+                if pause.is_none_or(|pause| pause.to > run.session.now()) {
+                    // The reason already says where the request stopped, and names the pause.
+                    sentences.drain(..sentences.len().saturating_sub(usize::from(pause.is_none())));
+                    sentences.insert(0, texts::not_served_because(as_clause(&run.clauses(&obstacle.causes))));
+                }
                 finding.causes = obstacle.causes;
             }
         }

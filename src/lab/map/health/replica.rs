@@ -121,7 +121,10 @@ impl Divergence {
             return;
         };
         let mut recent = writes.acknowledged.iter().rev().take(LOOK_BACK);
-        let Some(from_old_primary) = recent.find(|write| write.version.node != leader) else {
+        // A deposed primary keeps its role while it is paused, even after its successor has crashed.
+        let is_newest = |_: &&Acknowledged| run.takeovers().first().is_none_or(|(_, node)| *node == leader);
+        let Some(from_old_primary) = recent.find(|write| write.version.node != leader).filter(is_newest)
+        else {
             *self = Self::default();
             return;
         };

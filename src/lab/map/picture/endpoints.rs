@@ -233,7 +233,7 @@ impl<'a> Marks<'a> {
         let queue = match &load {
             Some(load) if !map.run.shows_shards() => load.spoken(),
             _ if node.queue == 0 || map.hides_load() || map.is_tiled() => String::new(),
-            _ => texts::queued(node.queue),
+            _ => texts::queued(crate::units::count(node.queue as u64, texts::QUEUED_MESSAGE)),
         };
         let spoken = [
             &texts::spoken_node(name)[..],

@@ -53,7 +53,8 @@ texts! {
     STATE_UNKNOWN = "state unknown";
     spoken_unknown(node) = "Node {node}, state unknown";
     LEADS = "leads";
-    queued(count) = "{count} messages queued";
+    queued(messages) = "{messages} queued";
+    QUEUED_MESSAGE = "message";
     no_value(key) = "{key} has no value here";
     is_value(key, value) = "{key} is {value}";
     has_values(key, count, values) = "{key} has {count} values: {values}";

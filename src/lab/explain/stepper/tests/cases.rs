@@ -10,6 +10,7 @@ use netsplit_sim::sites::SiteAction;
 use super::*;
 use crate::results::status::tests::said;
 use crate::shell::tests::page;
+use crate::state::run::causes::Subject;
 
 const ADA: ClientId = ClientId(0);
 const BO: ClientId = ClientId(1);
@@ -150,4 +151,37 @@ fn a_newer_value_with_a_lower_number_is_explained() {
     press_why(&mut lab);
     let text = go_to(&mut lab, "stale");
     assert!(text.contains("v1 was sent before v2, but the cluster ordered it later"), "{text}");
+}
+
+#[test]
+fn a_manual_failover_needs_no_majority() {
+    let mut lab = three_cities("read-replicas");
+    play_on(&mut lab, 3_000);
+    after(&mut lab, &[(Action::Pause(NodeId(0)), 3_000), (Action::Crash(NodeId(2)), 3_000)]);
+    assert!(!said(&mut lab).contains("majority"), "{}", said(&mut lab));
+    assert_eq!(why(&mut lab).last().unwrap(), "No backup takes over: failover is manual");
+}
+
+#[test]
+fn a_node_that_has_continued_is_not_called_paused() {
+    let mut lab = three_cities("raft");
+    play_on(&mut lab, 3_000);
+    let (ashburn, london) = (NodeId(0), NodeId(1));
+    after(&mut lab, &[(Action::Cut(ashburn.into(), london.into()), 1_000), (Action::Pause(ashburn), 1_000)]);
+    after(&mut lab, &[(Action::Crash(NodeId(2)), 2_000), (Action::Resume(ashburn), 1_200)]);
+    for request in lab.run(Side::A).session.cluster().history().operations.clone().iter().rev().take(60) {
+        let (workspace, subject) = (&mut lab.workspace, Subject::Unserved(request.id));
+        let finding = lab.explain.why.explain(&mut workspace.runs[Side::A], Side::A, subject).unwrap();
+        assert!(!finding.says.contains("is paused"), "{}", finding.says);
+    }
+}
+
+#[test]
+fn a_paused_primary_that_was_deposed_makes_no_replica_diverge() {
+    let mut lab = three_cities("failover");
+    play_on(&mut lab, 3_000);
+    after(&mut lab, &[(Action::Pause(NodeId(0)), 4_000), (Action::Crash(NodeId(1)), 2_000)]);
+    assert_eq!(lab.run(Side::A).takeovers()[0].1, NodeId(1));
+    let tokyo = lab.picture(Side::A).nodes.into_iter().find(|mark| mark.node == NodeId(2)).unwrap();
+    assert_ne!(tokyo.state.unwrap().id(), "diverged");
 }

@@ -82,7 +82,7 @@ fn a_refused_pre_vote_gives_the_voters_reason() {
     assert!(go_to(&mut lab, "timed out").ends_with("(a pre-vote)."));
     assert!(
         go_to(&mut lab, "Tokyo lost the pre-vote")
-            .contains("3 nodes refused, each because it still has a leader.")
+            .contains("3 nodes had refused, each because it still has a leader.")
     );
     assert_eq!(cards(&lab)[..3], ["refused: it still has a leader", "no response", "would vote for itself"]);
     assert_eq!(tallies(&lab), ["1 of 5 pre-votes"]);

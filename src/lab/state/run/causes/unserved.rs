@@ -185,6 +185,10 @@ impl Run {
         let node = hop.to.node().filter(|_| 4 * wait(hop) > trace.latency().0)?;
         let queue = self.frame.nodes.get(node.index())?.queue;
         let (fault, cause) = match faults.stopped(hop.to) {
+            // The request would still have been in time after this pause.
+            Some(fault) if fault.to < trace.end && 2 * wait(hop) < trace.latency().0.min(2 * DEADLINE.0) => {
+                return None;
+            }
             Some(fault) => (Some(fault.clone()), Cause::Fault(fault)),
             // Any request that is refused immediately has spent most of its time at a node.
             None if queue <= 1 && 4 * wait(hop) < DEADLINE.0 => return None,
