@@ -6,10 +6,11 @@
 //!
 //! | module | content |
 //! |---|---|
-//! | [`trial`] | plays one design for a period, and measures it. The next two modules are made of trials |
+//! | [`trial`] | plays one design for a period, and measures it. Sweeps, all modes and years are made of trials |
 //! | [`sweep`] | varies one or two [parameters](sweep_parameter) over many seeds, with [`statistics`] and formulas from [`theory`] |
-//! | [`design`] | resizes a cluster and keeps its replication mode |
+//! | [`design`] | resizes a cluster and keeps its replication mode, and separates a design from its faults |
 //! | [`all_modes`] | replays a scenario under the main [`replication_modes`], with and without its faults |
+//! | [`year`] | computes a design’s availability from its runs under every combination of failed nodes |
 //! | [`fault_search`] | finds a minimal set of faults that violates a guarantee |
 //! | [`literature`] | reproduces published results; [`wars`] is the model of quorums that some of them use |
 //! | [`real_systems`] | compares the examples with a recording of etcd, Redis, PostgreSQL and MongoDB |
@@ -32,3 +33,4 @@ mod texts;
 pub mod theory;
 pub mod trial;
 pub mod wars;
+pub mod year;

@@ -4,6 +4,7 @@
 
 use std::cell::RefCell;
 
+use netsplit_experiments::{trial, year};
 use netsplit_protocols::on_demand::provide_all;
 use netsplit_scenario::format::text;
 use netsplit_scenario::{Session, link};
@@ -44,6 +45,16 @@ pub extern "C" fn run(until_ns: u64) -> u64 {
         while session.advance(Time(until_ns), 100_000) == Progress::OutOfBudget {}
         session.hash()
     })
+}
+
+/// Plays the trials of a year for the link in the buffer, and returns the number of their orders of crashes.
+#[unsafe(no_mangle)]
+pub extern "C" fn year() -> usize {
+    provide_all();
+    let shared = INPUT.with_borrow(|input| link::decode(std::str::from_utf8(input).ok()?).ok());
+    let Some(design) = shared.map(|shared| year::healthy(&shared.scenario, shared.until)) else { return 0 };
+    let plans = year::plans(&design).unwrap_or_default();
+    plans.iter().flat_map(|plan| trial::play(design.clone(), plan)).map(|outcome| outcome.crashes.len()).sum()
 }
 
 /// Runs a kernel benchmark of one protocol for some simulated seconds, and returns what it counted.

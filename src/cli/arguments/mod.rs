@@ -17,6 +17,7 @@ use crate::commands::find_failure::options::{self as find_failure, FindFailureOp
 use crate::commands::grade::options::GradeOptions;
 use crate::commands::run::options::{self as run, RunOptions};
 use crate::commands::sweep::options::SweepOptions;
+use crate::commands::year::YearOptions;
 
 /// clap lists all commands under one heading, so the packing commands are hidden from its list and repeated here.
 const AFTER_HELP: &str = "\
@@ -60,6 +61,9 @@ pub(crate) enum Command {
     /// Replay a scenario under each main replication mode.
     #[command(after_help = "Example:\n  netsplit compare my.toml")]
     Compare(CompareOptions),
+    /// Compute a design’s availability over a year of crashes.
+    #[command(after_help = "Example:\n  netsplit year my.toml --uptime 99")]
+    Year(YearOptions),
     /// Run a scenario many times while varying a parameter.
     #[command(after_help = format!("\
 Examples:

@@ -16,6 +16,7 @@ mod real_systems;
 pub(crate) mod run;
 pub(crate) mod sweep;
 mod validate;
+pub(crate) mod year;
 
 use clap::CommandFactory;
 use netsplit_content::scene::Stage;
@@ -38,6 +39,7 @@ pub(crate) fn execute(command: Command, read: ReadFile<'_>, watcher: Watcher<'_>
         }
         Command::Messages { nodes, json } => messages::messages(nodes, json),
         Command::Compare(options) => compare::compare(&options, read),
+        Command::Year(options) => year::year(&options, read),
         Command::Sweep(options) => sweep::sweep(&options, read, watcher),
         Command::FindFailure(options) => find_failure::find_failure(&options, read, watcher),
         Command::Exercise(options) => exercise::exercise(&options, read, watcher),

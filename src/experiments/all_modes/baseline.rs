@@ -7,14 +7,14 @@ use netsplit_scenario::describe::fault_spans::CutTracker;
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::names::Names;
 use netsplit_scenario::model::{Client, Node, Step, StepAction};
-use netsplit_sim::action::{Action, Reshape};
-use netsplit_sim::ids::{EndpointKind, NodeId};
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::NodeId;
 use netsplit_sim::setup::{Failover, Mix, Pace};
-use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
 use super::plan::modes;
-use super::{WINDOW, faults, network, texts};
+use super::{WINDOW, faults, texts};
+use crate::design::{network, script};
 use crate::fault_search::is_intervention;
 use crate::first_leader;
 
@@ -32,34 +32,7 @@ pub(super) fn split(original: &Scenario, notes: &mut Vec<String>) -> (Scenario, 
     if base.nodes.iter().any(|node| !node.spare && was_spare(&node.name)) {
         notes.push(texts::NEWCOMERS_ARE_MEMBERS.to_owned());
     }
-    let (mut faults, mut skips_steps) = (Vec::new(), false);
-    for step in take(&mut base.script) {
-        let mut from_start = |action| base.script.push(Step { at: Time::ZERO, action });
-        match step.action {
-            StepAction::Do(Action::Site(site, SiteAction::Move(place))) => {
-                base.sites[site.index()].place = place;
-            }
-            StepAction::Do(Action::Relocate(endpoint, site)) => base.put_at(endpoint, site),
-            StepAction::Do(Action::Move(endpoint, to)) => match endpoint.kind() {
-                EndpointKind::Node(id) => {
-                    base.nodes.get_mut(id.index()).into_iter().for_each(|node| node.position = to);
-                }
-                EndpointKind::Client(id) => base.clients[id.index()].position = to,
-            },
-            StepAction::Do(Action::SetPace(client, pace)) => base.clients[client.index()].pace = pace,
-            StepAction::Do(Action::Reshape(Reshape::Remove(_))) => faults.push(step),
-            StepAction::Do(Action::Reshape(_)) if base.partitioning.is_some() => from_start(step.action),
-            StepAction::Configure { .. } => from_start(step.action),
-            StepAction::SetLink { .. } | StepAction::SetNetwork { .. } => {
-                network::apply(&mut base, &step.action);
-            }
-            StepAction::EditMessage { .. } | StepAction::SetTimeout { .. } => skips_steps = true,
-            StepAction::Do(ref action) if action.is_about_a_message() || !is_intervention(&step.action) => {
-                skips_steps = true;
-            }
-            _ => faults.push(step),
-        }
-    }
+    let (faults, skips_steps) = script::take_faults(&mut base);
     let mut faults = faults::schedule(&base, faults, original.has_relocation(), notes);
     faults.extend(
         network::take_faults(&mut base, &original.network)
@@ -103,7 +76,7 @@ pub(super) fn take_clock_errors(base: &mut Scenario) -> Vec<Step> {
     steps
 }
 
-fn ensure_load(base: &mut Scenario, notes: &mut Vec<String>) {
+pub(crate) fn ensure_load(base: &mut Scenario, notes: &mut Vec<String>) {
     if base.clients.iter().all(|client| client.pace.is_absent()) {
         let Node { region, position, .. } = base.nodes[0];
         base.clients.push(Client { region, position, pace: Pace::Silent, ..base.new_client() });

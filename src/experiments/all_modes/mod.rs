@@ -6,7 +6,6 @@
 mod baseline;
 mod columns;
 mod faults;
-mod network;
 mod plan;
 mod summary;
 mod table;
@@ -19,6 +18,7 @@ use netsplit_scenario::metrics::meters::Window;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
 
+pub(crate) use self::baseline::ensure_load;
 pub use self::columns::{Column, Tile};
 use self::plan::Plan;
 pub use self::plan::{adopted, modes};

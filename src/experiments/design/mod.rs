@@ -5,6 +5,9 @@
 //! With few replicas, several modes have the same settings. So each function takes the mode that the user has `chosen`, which
 //! decides between them.
 
+pub(crate) mod network;
+pub(crate) mod script;
+
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{ParameterValue, Parameters, Partitioning, Step, StepAction};
 

@@ -21,7 +21,7 @@ pub(super) fn apply(base: &mut Scenario, action: &StepAction) {
 }
 
 /// Takes the faults out of a network that began as `initial`, and returns the steps that bring them back.
-pub(super) fn take_faults(base: &mut Scenario, initial: &LinkQuality) -> Vec<StepAction> {
+pub(crate) fn take_faults(base: &mut Scenario, initial: &LinkQuality) -> Vec<StepAction> {
     let without_faults = |quality: LinkQuality| LinkQuality {
         loss: quality.loss.min(initial.loss),
         duplicate: quality.duplicate.min(initial.duplicate),

@@ -13,7 +13,7 @@ use netsplit_sim::protocol::{Needs, Promise};
 use netsplit_sim::time::{Span, Time};
 
 use super::outcome::{Guarantee, Latency, Meters, NamedMetrics, Outcome, STEPS, Share, Totals};
-use super::{Failure, Period, diagnosis, frame, texts};
+use super::{Failure, Period, diagnosis, frame, shard_map, texts};
 use crate::replication_modes;
 
 /// A design has recovered if it serves every request in this last part of the period.
@@ -32,11 +32,10 @@ pub(super) fn totals(session: &mut Session, in_steps: bool, outcome: &mut Outcom
     describe_design(session, outcome);
 }
 
-fn describe_design(session: &mut Session, outcome: &mut Outcome) {
+pub(super) fn describe_design(session: &mut Session, outcome: &mut Outcome) {
     let frame = frame(session);
-    let views = frame.nodes.iter().filter_map(|node| node.replica.sharding.as_ref());
-    outcome.nodes = match views.max_by_key(|view| (view.keeps_map, view.map.version)) {
-        Some(newest) => newest.map.nodes.len(),
+    outcome.nodes = match shard_map(&frame) {
+        Some(map) => map.nodes.len(),
         None => frame.nodes.iter().filter(|node| !session.cluster().is_absent(node.id.into())).count(),
     };
     let replicas = replication_modes::replication_factor(session) as usize;
@@ -52,6 +51,12 @@ fn describe_design(session: &mut Session, outcome: &mut Outcome) {
     outcome.keeps_writes = guarantees(Promise::NoLostWrites.checker()).0;
     outcome.never_overwrites = !session.contract().overwrites;
     replication_modes::words(session).0.clone_into(&mut outcome.design);
+}
+
+/// Whether a read asks a replica that has the latest acknowledged write. That keeps reads fresh without being linearizable.
+pub(super) fn quorums_overlap(session: &Session, replicas: usize) -> bool {
+    let contract = session.contract();
+    matches!((contract.reads, contract.writes), (Needs::Any(r), Needs::Any(w)) if usize::from(r + w) > replicas)
 }
 
 /// Adds the writes that the repair has lost.

@@ -3,6 +3,7 @@
 //! [`play`] does that in one call. A worker uses a [`Trial`], which does it in slices. A run depends only on its scenario, so an
 //! [`Outcome`] never expires. [`netsplit_scenario::metrics::difference`] decides whether two outcomes really differ.
 
+pub mod crashes;
 mod diagnosis;
 mod measure;
 mod outcome;
@@ -15,14 +16,16 @@ use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::frame::{Frame, Status};
+use netsplit_sim::sharding::ShardMap;
 use netsplit_sim::time::{Span, Time};
 use serde::{Deserialize, Serialize};
 
+use crashes::{Crashes, Part};
 pub(crate) use measure::checker_of;
 pub use measure::{is_stale, totals_so_far};
 pub use outcome::{Guarantee, Latency, Meters, NamedMetrics, Outcome, Share, Totals};
 
-/// A trial of [`Measure::Totals`] that needs more events is given up, because the user is waiting for it.
+/// A trial of [`Measure::Totals`], or one order of crashes, that needs more events is given up, because the user is waiting for it.
 const MOST_EVENTS: u64 = 1_000_000;
 const AFTER_REPAIR: Span = Span::from_s(5);
 
@@ -60,6 +63,8 @@ pub enum Measure {
     /// The metrics with these names, of the whole run up to the end of the period. `broken.` followed by a checker's name
     /// is 1 if that checker has failed.
     Named(Vec<String>),
+    /// The design, and the requests that it serves after some orders of [`crashes`]. They begin at the end of the period.
+    Crashes(Part),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -74,6 +79,7 @@ pub struct Trial {
     plan: Plan,
     phase: Phase,
     outcome: Outcome,
+    crashes: Option<Box<Crashes>>,
 }
 
 /// In their order.
@@ -95,12 +101,17 @@ pub enum Step {
 impl Trial {
     pub fn new(plan: Plan) -> Self {
         let outcome = Outcome { period: plan.period, ..Outcome::default() };
-        Self { plan, phase: Phase::BeforePeriod, outcome }
+        Self { plan, phase: Phase::BeforePeriod, outcome, crashes: None }
     }
 
     /// Handles up to `budget` events of a session from [`Plan::start`].
     pub fn advance(&mut self, session: &mut Session, budget: u64) -> Step {
-        let Self { plan, phase, outcome } = self;
+        let Self { plan, phase, outcome, crashes } = self;
+        match crashes.as_mut().map(|crashes| crashes.play_next(&mut outcome.crashes)) {
+            Some(Ok(true)) => return Step::Playing,
+            Some(Err(failure)) => return Step::Finished(Err(failure)),
+            Some(Ok(false)) | None => {}
+        }
         let until = match phase {
             Phase::BeforePeriod => plan.period.sent().from,
             Phase::InPeriod | Phase::Measured => plan.end(),
@@ -136,6 +147,11 @@ impl Trial {
                         }
                     }
                     Measure::Named(names) => outcome.named = measure::named(session, names, progress),
+                    Measure::Crashes(part) => {
+                        measure::describe_design(session, outcome);
+                        outcome.keeps_reads_fresh |= measure::quorums_overlap(session, outcome.replicas);
+                        *crashes = Some(Box::new(Crashes::new(session, *part)));
+                    }
                 }
                 *phase = Phase::Measured;
                 Step::Measured
@@ -154,11 +170,17 @@ impl Trial {
     }
 }
 
+pub(crate) fn start(scenario: Scenario) -> Result<Session, Failure> {
+    Session::new(scenario)
+        .map_err(|problems| Failure::Invalid(problems.first().map(ToString::to_string).unwrap_or_default()))
+}
+
 impl Plan {
-    pub fn start(&self, scenario: Scenario) -> Result<Session, Failure> {
-        let session = Session::new(scenario).map_err(|problems| {
-            Failure::Invalid(problems.first().map(ToString::to_string).unwrap_or_default())
-        })?;
+    pub fn start(&self, mut scenario: Scenario) -> Result<Session, Failure> {
+        if matches!(self.measure, Measure::Crashes(_)) {
+            crashes::prepare(&mut scenario);
+        }
+        let session = start(scenario)?;
         // Some named metrics need the whole trace.
         Ok(if matches!(self.measure, Measure::Named(_)) { session } else { session.with_thinning() })
     }
@@ -168,7 +190,7 @@ impl Plan {
         match self.measure {
             Measure::Totals { .. } => self.period.end(),
             Measure::Meters { end_ns } => Time(end_ns),
-            Measure::Named(_) => self.period.sent().to,
+            Measure::Named(_) | Measure::Crashes(_) => self.period.sent().to,
         }
     }
 }
@@ -219,6 +241,12 @@ fn frame(session: &Session) -> Frame {
     let mut frame = Frame::default();
     session.frame(&mut frame);
     frame
+}
+
+/// The map of the node that keeps it, or else the newest that any node knows.
+fn shard_map(frame: &Frame) -> Option<&ShardMap> {
+    let views = frame.nodes.iter().filter_map(|node| node.replica.sharding.as_ref());
+    views.max_by_key(|view| (view.keeps_map, view.map.version)).map(|view| &*view.map)
 }
 
 fn has_had_faults(session: &Session) -> bool {

@@ -4,6 +4,7 @@ use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
 use super::Period;
+use super::crashes::Played;
 
 /// Totals in steps are taken at the period's start, and after each of this many equal steps.
 pub(super) const STEPS: u64 = 60;
@@ -32,6 +33,7 @@ pub struct Outcome {
     pub never_overwrites: bool,
     pub meters: Meters,
     pub named: NamedMetrics,
+    pub crashes: Vec<Played>,
 }
 
 impl Outcome {

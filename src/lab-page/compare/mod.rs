@@ -5,3 +5,4 @@ pub(crate) mod pin;
 pub(crate) mod side_by_side;
 pub(crate) mod sweep;
 pub(crate) mod trade;
+pub(crate) mod year;

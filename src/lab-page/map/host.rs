@@ -45,7 +45,7 @@ pub(crate) struct MapHost {
 
 impl MapHost {
     pub(crate) fn of_a(handle: &Handle) -> Self {
-        Self::new(handle.to(To::A), "")
+        Self::new(handle.for_map(To::A), "")
     }
 
     pub(crate) fn of_b(handle: &Handle) -> Self {
@@ -93,7 +93,7 @@ impl MapHost {
     /// The title is for comparisons.
     pub(crate) fn view(&self, handle: &Handle, title: Option<&String>) -> Html {
         let Some(picture) = &self.picture else { return html! {} };
-        let handle = handle.to(self.handle.target());
+        let handle = handle.for_map(self.handle.target());
 
         html! {
             <MapView picture={picture.clone()} handle={handle.clone()} prefix={self.prefix} title={title.cloned().unwrap_or_default()}

@@ -1,5 +1,5 @@
-//! The result of a run: one headline, the meters or the table of two designs, and the buttons. The lab, slides, embeds and
-//! scenes all show this column.
+//! The result of a run: one headline, the meters, the table of two designs or the year, and the buttons. The lab, slides, embeds
+//! and scenes all show this column.
 
 use netsplit_lab::results::status::result::{Headline, Hold};
 use netsplit_lab::results::status::{Status, Tone};
@@ -31,6 +31,10 @@ pub(super) fn has_table(lab: &Lab) -> bool {
     lab.compare.trade.has_table() && has_headline(lab) && !lab.explain.follow.is_open()
 }
 
+pub(super) fn has_year(lab: &Lab) -> bool {
+    lab.shows_year() && has_headline(lab)
+}
+
 #[component]
 pub(super) fn ResultColumn(HandleProps { handle }: &HandleProps) -> Html {
     let hold = use_mut_ref(Hold::default);
@@ -40,6 +44,19 @@ pub(super) fn ResultColumn(HandleProps { handle }: &HandleProps) -> Html {
         let latest = has_headline(lab).then(|| lab.result_headline())??;
         Some(hold.borrow_mut().follow(latest, lab.run(Side::A), lab.clock()))
     });
+    if has_year(&handle.read()) {
+        let lab = &mut *handle.write();
+        let words = headline.as_ref().map(words).unwrap_or_default();
+        let sentences = headline.filter(|_| lazy::wanted().is_some()).map(|headline| single(lab, headline));
+        return html! {
+            <>
+                <section class="result" id="status" tabindex="-1" aria-label={texts::STATUS} data-result-headline="">
+                    { sentences.unwrap_or_default() }{ speech(lab, words) }
+                </section>
+                { lazy::show(|tools| tools.year_column, handle) }
+            </>
+        };
+    }
     let tone = headline.as_ref().map_or(Tone::Plain, |headline| headline.status.tone);
     let has_meters = handle.read().shows_meters() && !has_table(&handle.read());
     let meters = has_meters.then(|| list::in_column(handle, tone, watch::picture));
@@ -55,7 +72,7 @@ pub(super) fn ResultColumn(HandleProps { handle }: &HandleProps) -> Html {
             Html::default(),
         ),
         Some(headline) => {
-            words = format!("{} {}", headline.gain, plain(&headline.status.text)).trim_start().to_owned();
+            words = self::words(&headline);
             let why = headline.status.why;
             (Some(single(lab, headline)), status::why_or_skip(lab, Side::A, why, handle))
         }
@@ -94,6 +111,10 @@ pub(super) fn ResultColumn(HandleProps { handle }: &HandleProps) -> Html {
     }
 }
 
+fn words(headline: &Headline) -> String {
+    format!("{} {}", headline.gain, plain(&headline.status.text)).trim_start().to_owned()
+}
+
 fn single(lab: &mut Lab, headline: Headline) -> Html {
     let Headline { gain, status: Status { text, detail, tone, .. }, has_price } = headline;
     let lost = status::lost(lab, Side::A);
@@ -111,7 +132,7 @@ fn single(lab: &mut Lab, headline: Headline) -> Html {
     );
     html! {
         <p {class} data-status={status::tone_name(tone)} data-lost={lost}>
-            if !gain.is_empty() { <strong>{ gain }{ " " }</strong> }
+            if !gain.is_empty() { <strong class="gain">{ gain }{ " " }</strong> }
             if !lead.is_empty() { <strong>{ marked(&lead, names) }{ " " }</strong> }
             { marked(&cause, names) }
             if !detail.is_empty() { <small class="if-wide">{ " " }{ marked(&detail, names) }</small> }

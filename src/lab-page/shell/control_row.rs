@@ -1,7 +1,9 @@
-//! The row of controls below the map: the load and the choice of keys, or else the pinned setting; “Watch one key” and Add.
+//! The row of controls below the map: the load and the choice of keys, or else the pinned setting or the year's uptime; “Watch one key” and Add.
 
+use netsplit_lab::compare::year;
 use netsplit_lab::design::load;
 use netsplit_lab::design::sharding::actions::can_change_membership;
+use netsplit_lab::state::page::downloads::Needs;
 
 use crate::design::load::texts;
 use crate::design::membership;
@@ -13,7 +15,8 @@ use crate::state::widgets::prelude::*;
 /// In a comparison the controls change both runs.
 #[component]
 pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
-    let is_pinned = handle.look(|lab, _| lab.has_pin());
+    let (has_year, can_open_year) = handle.look(|lab, _| (lab.shows_year(), year::can_open(&lab.workspace)));
+    let is_pinned = handle.look(|lab, _| lab.has_pin()) || has_year;
     let (is_open, can_toggle, has_shards, can_add) = handle.look(|lab, _| {
         let workspace = &lab.workspace;
         let has_shards = workspace.runs.sides().iter().any(|side| can_change_membership(workspace, *side));
@@ -21,7 +24,7 @@ pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
         let can_add = membership::can_add(lab) && !workspace.is_watching();
         (workspace.shows_load() && !is_pinned, load::can_toggle(workspace, is_pinned), has_shards, can_add)
     });
-    let can_watch = watch::can_start(&handle.read());
+    let can_watch = watch::can_start(&handle.read()) && !has_year;
     let class = classes!(
         "control-row",
         is_open.then_some("open"),
@@ -30,7 +33,7 @@ pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
     );
     html! {
         <>
-        <div {class} role="group" aria-label={texts::CONTROLS} hidden={!(is_open || is_pinned || can_toggle || can_add || can_watch)}>
+        <div {class} role="group" aria-label={texts::CONTROLS} hidden={!(is_open || is_pinned || can_toggle || can_open_year || can_add || can_watch)}>
             if can_toggle {
                 <button type="button" class="text map-link load-name" data-control="load" aria-expanded={is_open.to_string()}
                     title={if is_open { texts::HIDE } else { texts::SHOW }} onclick={handle.press(|lab, _| load::toggle(&mut lab.workspace))}>
@@ -38,12 +41,19 @@ pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
                 </button>
             } else if is_open { <span class="load-name">{ texts::LOAD }</span> }
             { for is_open.then(lazy::wanted).flatten().map(|tools| (tools.load_controls)(handle)) }
-            { for lazy::here().filter(|_| is_pinned).map(|tools| (tools.pinned_slider)(handle)) }
+            { for lazy::here().filter(|_| is_pinned).map(|tools| (if has_year { tools.year_slider } else { tools.pinned_slider })(handle)) }
+            if can_open_year {
+                <button type="button" id="year" class={classes!("text", "map-link", handle.read().run(Side::A).has_sites().then_some("on-world"))} data-control="year" title={texts::YEAR_HELP} onclick={open_year(handle)}>{ texts::RUN_A_YEAR }</button>
+            }
             <div class="row-buttons">{ for can_watch.then(|| watch::start_button(handle)) }{ for SHARDING.get().map(|code| (code.row_buttons)(handle)) }{ for can_add.then(|| membership::button(handle)) }</div>
         </div>
         { for membership::bar(handle) }
         </>
     }
+}
+
+fn open_year(handle: &Handle) -> Callback<MouseEvent> {
+    handle.needing(Needs::EVERYTHING).press(|lab, _| year::open(&mut lab.workspace))
 }
 
 /// A phone has no room for these links on the map, so its More menu has them.
@@ -52,6 +62,7 @@ pub(crate) fn menu_items(lab: &Lab, handle: &Handle) -> Html {
     html! {
         <>
             if membership::can_add(lab) { { phone_item("more-add", texts::ADD, add) } }
+            if year::can_open(&lab.workspace) { { phone_item("more-year", texts::RUN_A_YEAR, open_year(handle)) } }
             if load::can_toggle(&lab.workspace, lab.has_pin()) && !lab.workspace.shows_load() {
                 { phone_item("more-load", texts::CHANGE_THE_LOAD, handle.press(|lab, _| load::toggle(&mut lab.workspace))) }
             }

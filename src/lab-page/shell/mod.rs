@@ -192,6 +192,7 @@ impl Component for Shell {
             (has_tools && lab.shown_run().is_from_scene() && !column::has_table(&lab))
                 .then_some("buttons-first"),
             column::has_table(&lab).then_some("with-designs"),
+            column::has_year(&lab).then_some("with-year"),
             has_tools.then_some("with-tools"),
             lab.workspace.shows_shards().then_some("with-shards"),
             lab.assignment().map(|_| "with-goals"),
@@ -229,7 +230,7 @@ impl Component for Shell {
                         if !has_tools && titles.is_none() && !route.is_chapter() { { flaw::warning(&lab, handle) } }
                         if titles.is_some() { { lazy::show(|tools| tools.compare_bar, handle) } }
                         if !embeds_diagram && !route.is_chapter() { <WatchBar handle={page.clone()} /> }
-                        <div class="stages">
+                        <div class="stages" inert={lab.preview_progress().is_some()}>
                             { for self.maps.iter().enumerate().map(|(side, host)| {
                                 host.view(handle, titles.as_ref().map(|titles| &titles[side]))
                             }) }
@@ -244,12 +245,12 @@ impl Component for Shell {
                         </div>
                         if !has_tools { { script_errors() } }
                         <LockedLine handle={page.clone()} />
-                        if !route.is_chapter() && !has_tools { { time_bar() } }
+                        if !route.is_chapter() && !has_tools && !lab.shows_year() { { time_bar() } }
                         <p class="on-paper">{ texts::OPEN_THIS_RUN }<a ref={self.address.clone()}></a></p>
                         { for embedded }
                     </div>
                     <div class="results" hidden={column::is_empty(&lab) && !lab.explain.stepper.is_open()}>
-                        if has_tools { { time_bar() } }
+                        if has_tools && !lab.shows_year() { { time_bar() } }
                         if has_tools { { script_errors() } }
                         if has_tools && lab.assignment().is_some() { { lazy::show(|tools| tools.assignment, handle) } }
                         if lab.explain.follow.is_open() {

@@ -50,6 +50,8 @@ pub(crate) static TOOLS: Tools = Tools {
     follow_arrows: view::<follow::arrows::FollowArrows>,
     load_controls: crate::design::load::controls,
     pinned_slider: crate::compare::pin::slider,
+    year_slider: crate::compare::year::slider,
+    year_column: view::<crate::compare::year::YearColumn>,
     present_key: |lab, key, event| present::key(lab, key, event).and_then(crate::state::widgets::handle::act),
     new_lab: Lab::new,
     add_to_lab: |lab| {

@@ -56,6 +56,7 @@ impl Design {
 
     pub(crate) fn tick(&mut self, workspace: &mut Workspace, side: Side) {
         workspace.runs[side].find_bottleneck();
+        self.setup.report_nodes_without_faults(workspace);
         if let Some(code) = SHARDING.get() {
             (code.tick)(&mut self.sharding, workspace, side);
         }

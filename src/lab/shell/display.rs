@@ -66,6 +66,11 @@ impl Lab {
         self.compare.pin.is_shown(&self.workspace)
     }
 
+    /// Whether the year has the column. An explanation takes precedence.
+    pub fn shows_year(&self) -> bool {
+        self.workspace.shows_year() && !self.explain.stepper.is_open() && !self.explain.follow.is_open()
+    }
+
     pub fn assignment(&self) -> Option<&Assignment> {
         self.teach.assignments.current(self.page())
     }

@@ -34,6 +34,7 @@ pub(super) struct TeachingTools {
     pub(super) revert: fn(&mut Lab, &Edit),
     pub(super) tick: fn(&mut Lab),
     pub(super) track_request: fn(&mut Lab, &mut dyn FnMut() -> bool),
+    pub(super) play_preview: fn(&mut Lab, f64, &mut dyn FnMut() -> bool),
     pub(super) add_diagram_to_link: fn(&Lab, &mut Suffix),
     pub(super) show_linked_diagram: fn(&mut Lab, &Suffix),
 }
@@ -54,7 +55,10 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
         lab.explain.stepper.draw(&lab.explain.story, side, lab.map(side), picture);
     },
     mark_status: |lab, status| lab.teach.assignments.mark_status(&lab.workspace, status),
-    headline: |lab, live| lab.compare.trade.headline(&lab.workspace, lab.map(Side::A), live),
+    headline: |lab, live| match lab.shows_year() {
+        true => lab.compare.year.headline(&lab.workspace),
+        false => lab.compare.trade.headline(&lab.workspace, lab.map(Side::A), live),
+    },
     mark_meters: |lab, view| lab.teach.assignments.mark_meters(&lab.workspace, view),
     side_titles: |lab| lab.compare.titles.get(&lab.workspace),
     continue_run: Lab::continue_latest_run,
@@ -74,6 +78,8 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
                 lab.compare.all_modes.update(&mut lab.workspace);
             }
         }
+        let is_held = lab.is_holding() || !lab.shows_year();
+        lab.compare.year.tick(&mut lab.workspace, is_held);
         // The offer is about the moment that the stepper returns to.
         let is_held = lab.is_holding() || lab.explain.stepper.is_open();
         let (has_menu, has_pin) = (lab.design.headline.open_menu().is_some(), lab.has_pin());
@@ -82,6 +88,7 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
         lab.explain_slide();
     },
     track_request: |lab, has_time| lab.explain.follow.tick(&mut lab.workspace, has_time),
+    play_preview: Lab::play_preview,
     add_diagram_to_link: |lab, view| lab.shown_views().spacetime.add_to_link(lab.shown_run(), view),
     show_linked_diagram: |lab, view| {
         let side = lab.shown_side();

@@ -37,7 +37,7 @@ impl Lab {
         self.maps.drop_stale(workspace, event);
         self.results.drop_stale(workspace, event);
         self.explain.drop_stale(workspace, event);
-        self.compare.drop_stale(event);
+        self.compare.drop_stale(workspace, event);
         self.teach.drop_stale(event);
     }
 

@@ -64,6 +64,7 @@ impl Lab {
         self.state.tick(workspace);
         if let Some(tools) = self.teaching_tools {
             (tools.tick)(self);
+            (tools.play_preview)(self, real_ms, has_time);
         }
         self.design.tick(&mut self.workspace, Side::A);
         self.deliver_events();
@@ -114,7 +115,8 @@ impl Lab {
 
     fn look(&self) -> impl PartialEq + use<> {
         let link = self.teach.share.card().map(|card| card.address.clone());
-        (self.clock().playing, self.clock().rebuilding, self.compare.trade.look(), link, self.has_pin())
+        let year = (self.shows_year(), self.compare.year.look(), self.preview.is_some());
+        (self.clock().playing, self.clock().rebuilding, self.compare.trade.look(), link, self.has_pin(), year)
     }
 
     /// Whether the user or the lab is in the middle of something that takes many frames.
@@ -126,6 +128,7 @@ impl Lab {
     pub(crate) fn is_animating(&self) -> bool {
         self.clock().playing
             || self.clock().rebuilding
+            || self.preview.as_ref().is_some_and(|preview| preview.lab.is_animating())
             || self.compare.trade.is_preparing()
             || self.page().shows_all_modes() && self.compare.all_modes.is_preparing()
             || self.explain.follow.is_advancing()

@@ -36,7 +36,7 @@ impl Lab {
     /// Call it when the runs of a link have been opened, and their events delivered.
     pub(super) fn show_linked_view(&mut self, view: &Suffix) {
         self.workspace.report_earlier_link(view.get(suffix::REQUEST).or(view.get(suffix::WHY)).is_some());
-        self.compare.open_link(&self.workspace, view);
+        self.compare.open_link(&mut self.workspace, view);
         if self.page().route.is_lab() {
             self.workspace.open_linked_panel(view);
             self.teach.share.open_after_replay(self.page().has_tools() && view.get(suffix::SHARE).is_some());

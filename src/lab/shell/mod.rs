@@ -17,6 +17,7 @@ mod membership;
 mod navigation;
 mod offers;
 mod pasting;
+mod preview;
 mod reports;
 mod sharding_code;
 mod stepping;
@@ -65,6 +66,7 @@ pub struct Lab {
     teaching_tools: Option<&'static TeachingTools>,
     awaits_scripting: Option<Deferred>,
     activity: Activity,
+    preview: Option<Box<preview::Preview>>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -137,6 +139,7 @@ impl Lab {
             all_controls: preferences.all_controls,
             panel: None,
             panel_height: preferences.panel_height,
+            year: None,
             view: Suffix::default(),
             restrictions: Restrictions::default(),
         };
@@ -163,6 +166,7 @@ impl Lab {
             teaching_tools,
             awaits_scripting: None,
             activity: Activity::default(),
+            preview: None,
         };
         lab.workspace.trials = Trials::new(preferences.cores);
         lab.drop_stale(&Event::Rewritten(Side::A));

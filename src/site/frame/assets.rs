@@ -80,6 +80,7 @@ const LAB_STYLES: &[&str] = &[
     "lab/results/meters",
     "lab/load",
     "lab/pin",
+    "lab/year",
     "lab/membership",
     "lab/sharding/meters",
     "lab/sharding/compact",

@@ -130,6 +130,7 @@ bench: $(BROWSER) build $(RELEASE_PROBE)
 	@$(ON_RELEASE) $(STAGE) 'design challenges' node tests/browser/bench/challenges.bench.mjs
 	@$(ON_RELEASE) $(STAGE) 'all modes' node tests/browser/bench/all-modes.bench.mjs
 	@$(ON_RELEASE) $(STAGE) 'two designs' node tests/browser/bench/designs.bench.mjs
+	@$(ON_RELEASE) $(STAGE) 'a year' node tests/browser/bench/year.bench.mjs
 	@$(ON_RELEASE) $(STAGE) 'exercises' node tests/browser/bench/exercises.bench.mjs
 
 levels: have-rust

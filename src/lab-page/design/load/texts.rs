@@ -6,6 +6,8 @@ texts! {
     CONTROLS = "Load and nodes";
     LOAD = "Load";
     ADD = "Add a node or a client";
+    RUN_A_YEAR = "Run a year";
+    YEAR_HELP = "Shows how long this design is down in a year of crashes";
     CHANGE_THE_LOAD = "Change the load";
     SHOW = "Show the load’s controls and the throughput meter";
     HIDE = "Hide the load’s controls and the throughput meter";

@@ -32,6 +32,7 @@ texts! {
     NOT_SURVIVED = " · may violate guarantees";
     RANDOM_FAULTS = "Random faults";
     ADD_FAULTS = "Add these faults";
+    ONLY_PRESENT_NODES = "Random faults affect only the nodes that the run has now, not those that you add later.";
     OR_WEAR = "Random crashes and repairs";
     ADD_WEAR = "Add crashes and repairs";
 

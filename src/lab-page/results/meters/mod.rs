@@ -124,6 +124,8 @@ fn meter(
 ) -> Html {
     let numbers = numbers(&meter, before, handle);
     let is_measuring = meter.parts().all(|(headline, _)| headline.is_measuring);
+    // The Metrics tab and the year have other figures of availability.
+    let period = meter.period();
     let Meter { kind, title, subtitle, headline: Headline { warning, .. }, strip, .. } = meter;
     let [name, ..] = kind.words();
     let count = |count: &Count| {
@@ -144,7 +146,7 @@ fn meter(
     html! {
         <div class={classes!("meter", is_folded.then_some("folded"), (!counts.is_empty()).then_some("with-counts"), is_measuring.then_some("measuring"))} data-meter={name}>
             <h2>{ title }</h2>
-            <p class="meter-subtitle">{ subtitle }</p>
+            <p class="meter-subtitle"><span>{ subtitle }</span>if let Some(period) = period { <span class="meter-period"><span>{ ", " }</span>{ period }</span> }</p>
             { numbers }
             <p class="meter-warning">{ warning }{ for counts.iter().map(count) }</p>
             { rows }

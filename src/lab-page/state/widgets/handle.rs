@@ -43,6 +43,8 @@ pub(crate) struct Handle {
     lab: Rc<RefCell<Lab>>,
     version: u64,
     to: To,
+    /// Whether it reads the lab that the map shows, which may be a preview. Actions always go to the user's lab.
+    is_for_map: bool,
     dispatch: Callback<Request>,
 }
 
@@ -59,7 +61,7 @@ impl PartialEq for Handle {
 
 impl Handle {
     pub(crate) fn new(lab: Lab, dispatch: Callback<Request>) -> Self {
-        Self { lab: Rc::new(RefCell::new(lab)), version: 0, to: To::Shown, dispatch }
+        Self { lab: Rc::new(RefCell::new(lab)), version: 0, to: To::Shown, is_for_map: false, dispatch }
     }
 
     #[cfg(test)]
@@ -73,12 +75,12 @@ impl Handle {
 
     /// Drop the guard before any other read or action.
     pub(crate) fn read(&self) -> Ref<'_, Lab> {
-        self.lab.borrow()
+        Ref::map(self.lab.borrow(), |lab| if self.is_for_map { lab.on_map() } else { lab })
     }
 
     /// For views that update their cached data before rendering.
     pub(crate) fn write(&self) -> RefMut<'_, Lab> {
-        self.lab.borrow_mut()
+        RefMut::map(self.lab.borrow_mut(), |lab| if self.is_for_map { lab.on_map_mut() } else { lab })
     }
 
     /// Like `write`, for timers. `None` after a panic.
@@ -103,6 +105,10 @@ impl Handle {
 
     pub(crate) fn to(&self, to: To) -> Self {
         Self { to, ..self.clone() }
+    }
+
+    pub(crate) fn for_map(&self, to: To) -> Self {
+        Self { to, is_for_map: true, ..self.clone() }
     }
 
     /// A handle whose actions wait until these parts of the program have been downloaded.

@@ -45,6 +45,8 @@ pub(crate) struct Tools {
     pub(crate) follow_arrows: View,
     pub(crate) load_controls: View,
     pub(crate) pinned_slider: View,
+    pub(crate) year_slider: View,
+    pub(crate) year_column: View,
     pub(crate) present_key: fn(&Lab, &Keystroke, &KeyboardEvent) -> Option<Act>,
     pub(crate) new_lab: fn(&str, &str, &Preferences) -> Lab,
     /// Gives the lab the teaching tools, and loads their stored data. Calling it again reloads that data.

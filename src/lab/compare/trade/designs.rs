@@ -42,7 +42,7 @@ fn is_repaired_at(run: &Run, at: Time) -> bool {
 }
 
 /// Whether two scenarios have the same seed, network, requests and events, so that only their design can explain a difference.
-pub(super) fn have_same_conditions(old: &Scenario, new: &Scenario) -> bool {
+pub(crate) fn have_same_conditions(old: &Scenario, new: &Scenario) -> bool {
     let requests = |client: &Client| {
         (
             client.pace,

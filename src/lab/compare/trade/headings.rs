@@ -15,7 +15,7 @@ use crate::units;
 /// In characters. A longer heading would take more than three lines.
 const LONGEST: usize = 44;
 
-pub(super) fn unnamed() -> [String; 2] {
+pub(crate) fn unnamed() -> [String; 2] {
     [texts::BEFORE, texts::NOW].map(str::to_owned)
 }
 
@@ -36,6 +36,11 @@ pub(crate) fn of(scenarios: [&Scenario; 2], at: Time, is_phrase: bool) -> Option
     let headings = [0, 1].map(|side| capitalized(&join(side)));
     let fits = parts.len() == 1 || headings.iter().all(|heading| heading.chars().count() <= LONGEST);
     Some(if fits && headings[0] != headings[1] { headings } else { unnamed() })
+}
+
+/// The heading of a run's replication mode.
+pub(crate) fn of_mode(run: &Run) -> String {
+    capitalized(short_mode(&replication::current(run).says))
 }
 
 pub(super) fn capitalized(text: &str) -> String {

@@ -34,11 +34,15 @@ use crate::state::workspace::Workspace;
 use crate::state::workspace::trials::link_of;
 pub(crate) use change::{Source, can_compare};
 use designs::Designs;
+pub(super) use designs::have_same_conditions;
 use drag::Drag;
 use offer::{Command, Goal, Offer};
 pub(crate) use period::is_steady;
+pub(super) use period::steady as steady_period;
+pub(super) use remedy::other_modes;
 use search::{Search, Situation};
 use table::Shown;
+pub(super) use table::{Cost, cost};
 
 /// The table's parts of a link that has been opened, until the run has reached the link's moment.
 struct Linked {
@@ -85,6 +89,7 @@ fn applies(workspace: &Workspace) -> bool {
         && workspace.shows_results(Side::A)
         && !workspace.runs.is_comparing()
         && !workspace.is_watching()
+        && !workspace.shows_year()
         && !workspace.runs[Side::A].is_scripted()
 }
 

@@ -25,6 +25,11 @@ pub(crate) fn is_steady(period: Period, scenario: &Scenario) -> bool {
         && !scenario.script.iter().any(|step| is_change(&step.action) && period.sent().contains(step.at))
 }
 
+/// The period of a run that has no script, with this run's load.
+pub(crate) fn steady(run: &Run) -> Period {
+    Period { from_ns: run.scaled(SETTLING).0, until_ns: run.scaled(SETTLING + STEADY).0 }
+}
+
 fn past_and_future(run: &Run) -> (&[Step], &[Step]) {
     let script = &run.session.scenario().script;
     script.split_at(script.partition_point(|step| step.at <= run.session.now()))

@@ -42,8 +42,12 @@ fn mode(id: &str) -> Option<&'static ReplicationMode> {
     replication_modes::MODES.iter().find(|mode| mode.id == id)
 }
 
-/// The other modes that store values. None if the protocol has another purpose, or mustn't be changed.
 pub(super) fn modes(workspace: &Workspace) -> Vec<Remedy> {
+    other_modes(workspace).into_iter().map(|mode| Remedy::Mode(mode.id)).collect()
+}
+
+/// The other modes that store values. None if the protocol has another purpose, or mustn't be changed.
+pub(crate) fn other_modes(workspace: &Workspace) -> Vec<&'static ReplicationMode> {
     let run = &workspace.runs[Side::A];
     if run.session.purpose() != Purpose::Store
         || run.is_locked(Lock::Protocol)
@@ -56,7 +60,7 @@ pub(super) fn modes(workspace: &Workspace) -> Vec<Remedy> {
         netsplit_protocols::find(mode.protocol).is_some_and(|entry| entry.purpose == Purpose::Store)
     };
     let others = replication_modes::offered(run.session.scenario()).into_iter().filter(is_store);
-    others.filter(|mode| Some(mode.id) != own).map(|mode| Remedy::Mode(mode.id)).collect()
+    others.filter(|mode| Some(mode.id) != own).collect()
 }
 
 /// The ways to serve more, in two rounds: first on the present nodes, and then with more of them.

@@ -1,8 +1,9 @@
 //! The table of the previous design and the current one. During an incident's replay, it counts up to the playhead.
 
 use netsplit_experiments::trial::{Latency, Period, Totals};
+use netsplit_sim::time::Time;
 
-use super::difference::{Measure, Pair};
+use super::difference::{Effect, Measure, Pair};
 use super::{Trade, choice, offer, texts};
 use crate::results::meters::numbers::Tone;
 use crate::state::run::Run;
@@ -58,13 +59,7 @@ impl Trade {
     pub fn table(&self, run: &Run) -> Option<Table> {
         let (designs, Shown { outcomes, headings }) = self.designs.as_ref().zip(self.shown.as_ref())?;
         let (pair, now) = (Pair::of(outcomes), run.session.now());
-        let row = |measure| {
-            let (id, title, subtitle) = title(pair, measure);
-            let cells = pair.both(|outcome| {
-                cell(pair, measure, outcome, outcome.totals_at(now), outcome.is_counting(now))
-            });
-            Row { id, title, subtitle, cells, is_different: is_different(pair, measure) }
-        };
+        let row = |measure| row(pair, measure, now);
         use Measure::*;
         // The other kind of request has its time in this row's notes.
         let [time, _] = pair.request_times();
@@ -80,6 +75,33 @@ impl Trade {
             choice: choice::page(outcomes.each_ref().map(|outcome| outcome.design.as_str())),
         })
     }
+}
+
+fn row(pair: Pair<'_>, measure: Measure, now: Time) -> Row {
+    let (id, title, subtitle) = title(pair, measure);
+    let cells =
+        pair.both(|outcome| cell(pair, measure, outcome, outcome.totals_at(now), outcome.is_counting(now)));
+    Row { id, title, subtitle, cells, is_different: is_different(pair, measure) }
+}
+
+/// One real difference between two designs.
+pub(crate) struct Cost {
+    pub(crate) row: Row,
+    /// Such as `8% of reads are stale`.
+    pub(crate) clause: String,
+}
+
+/// The most serious measured disadvantage of the second design, or else of the first.
+pub(crate) fn cost(outcomes: &[Tried; 2], is_of_second: bool) -> Option<Cost> {
+    use Measure::*;
+    let pair = Pair::of(outcomes);
+    let mut all = pair.all(if is_of_second { Effect::Price } else { Effect::Gain });
+    // A reader notices stale reads sooner than the rare race between two writes.
+    if all.starts_with(&[Lost, Stale]) && pair.has_only_overwrites() {
+        all.remove(0);
+    }
+    let measure = all.into_iter().find(|one| !matches!(one, Replicas | Durability | Linearizability))?;
+    Some(Cost { row: row(pair, measure, Time::MAX), clause: pair.clause(measure) })
 }
 
 /// The rows of availability, consistency and latency, for a guided scene. A newcomer would read a bare “2 of 2” as a success,

@@ -40,6 +40,8 @@ const COMMIT_EVERY_MS: f64 = 250.0;
 pub struct Setup {
     forms: PerSide<Form>,
     faults: FaultForm,
+    /// The number of nodes that the run had at its last random faults, or when the user was last told about them.
+    nodes_with_faults: Option<usize>,
 }
 
 #[derive(Default)]
@@ -76,7 +78,7 @@ impl Setup {
     pub(crate) fn reset(&mut self, side: Side) {
         self.forms[side] = Form::default();
         if side == Side::A {
-            self.faults = FaultForm::default();
+            (self.faults, self.nodes_with_faults) = Default::default();
         }
     }
 
@@ -192,6 +194,17 @@ impl Setup {
         }
         if has_added {
             self.faults.next_seed();
+            self.nodes_with_faults = Some(workspace.runs[Side::A].session.scenario().nodes.len());
+        }
+    }
+
+    /// Random faults are ordinary steps, which name their nodes. Without this notice, a new node would look perfectly reliable.
+    pub(crate) fn report_nodes_without_faults(&mut self, workspace: &mut Workspace) {
+        let scenario = workspace.runs[Side::A].session.scenario();
+        let before =
+            self.nodes_with_faults.as_mut().map(|count| std::mem::replace(count, scenario.nodes.len()));
+        if before.is_some_and(|count| count < scenario.nodes.len()) && !scenario.script.is_empty() {
+            workspace.out.notify(Tone::Plain, texts::NEW_NODES_HAVE_NO_FAULTS);
         }
     }
 }

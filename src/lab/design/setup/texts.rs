@@ -9,6 +9,7 @@ texts! {
         at the start of the run.";
     no_such_control(name) = "There is no setting called “{name}”.";
     faults_added(steps, from, until) = "Added {steps} between {from} and {until}. One undo removes them all.";
+    NEW_NODES_HAVE_NO_FAULTS = "The random faults don’t affect nodes that you add later. Add the faults again, or use “Run a year” to measure availability.";
 
     protocol_changed(protocol) = "Now running {protocol}, on the same cluster with the same faults";
     script_replaced(protocol) = "Now running {protocol} in place of the script.";

@@ -58,6 +58,14 @@ pub struct Meter {
 }
 
 impl Meter {
+    /// The period of the availability's number, such as `last 3 s`.
+    pub fn period(&self) -> Option<String> {
+        let numbers::Number { window, estimate, .. } = &self.headline.number;
+        let seconds = libm::round(window.to.since(window.from).as_ms() / 100.0).max(1.0) / 10.0;
+        (self.kind == Kind::Availability && estimate.is_some())
+            .then(|| texts::last_seconds(crate::units::tick(seconds)))
+    }
+
     fn new(headline: Headline, strip: Strip) -> Self {
         let [_, title, subtitle] = headline.kind.words();
         Self {

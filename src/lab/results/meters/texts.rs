@@ -26,6 +26,7 @@ texts! {
     NO_RETRACTION = "no retraction";
     FRESH_READS = "reads that are fresh";
     SERVED = "served within 1 s";
+    last_seconds(count) = "last {count}\u{a0}s";
     SHARD = "shard";
     KEY = "key";
     excluding(quantity, shards) = "{quantity}, excluding {shards}";

@@ -128,3 +128,16 @@ fn percentiles_and_seconds_are_those_of_the_run() {
     let last = figure.plots[0].series[0].points.iter().rev().find_map(|point| point.1);
     assert_eq!(last, Some(0.0), "while nothing is up nobody is served");
 }
+
+#[test]
+fn the_page_says_that_a_later_node_gets_no_random_faults() {
+    let mut lab = lab();
+    let is_told = |lab: &mut Lab| {
+        lab.tick(0.0, &mut || true);
+        lab.workspace.out.notices().iter().any(|notice| notice.text.contains("nodes that you add later"))
+    };
+    lab.apply(|lab| lab.design.setup.add_wear(&mut lab.workspace));
+    assert!(!is_told(&mut lab));
+    lab.apply(|lab| crate::design::setup::headline::nodes::resize_cluster(&mut lab.workspace, Side::A, 5));
+    assert!(is_told(&mut lab));
+}

@@ -6,7 +6,7 @@ use netsplit_scenario::{Scenario, link};
 
 use super::panels::Panel;
 use super::route::{Embedded, Route, Tool};
-use super::suffix::{BEFORE, PIN, REQUEST, SHARE, Suffix, TAB};
+use super::suffix::{BEFORE, PIN, REQUEST, SHARE, Suffix, TAB, YEAR};
 use crate::state::examples;
 use crate::state::on_demand::has_script;
 
@@ -70,7 +70,9 @@ impl Needs {
             Route::Embed(_, shown) if shown == Embedded::Diagram || view.get(BEFORE).is_some() => {
                 Self::EVERYTHING
             }
-            Route::Run(_) | Route::Embed(..) if view.get(PIN).is_some() => Self::EVERYTHING,
+            Route::Run(_) | Route::Embed(..) if view.get(PIN).or(view.get(YEAR)).is_some() => {
+                Self::EVERYTHING
+            }
             // The run's undo history and branches may have other protocols.
             Route::Lab | Route::Run(_) | Route::Example(_) if is_return => Self::ALL_PROTOCOLS,
             Route::Lab => of_example(examples::welcome_id(hash)),

@@ -58,6 +58,8 @@ pub struct Page {
     /// The open tool panel.
     pub panel: Option<Panel>,
     pub panel_height: PanelHeight,
+    /// The position of the year's slider, while the year is open.
+    pub year: Option<usize>,
     /// The open view, which the run's address carries.
     pub(crate) view: Suffix,
     pub(crate) restrictions: Restrictions,

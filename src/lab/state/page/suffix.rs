@@ -28,6 +28,10 @@ pub(crate) const BEFORE: &str = "before";
 pub(crate) const PERIOD: &str = "period";
 /// The name of the setting that is pinned below the map.
 pub(crate) const PIN: &str = "pin";
+/// The year is open, and each node is up this percentage of the time.
+pub(crate) const YEAR: &str = "year";
+/// The code of the design that the year compares the run with. Without it, that is one node.
+pub(crate) const PREVIOUS: &str = "previous";
 /// The runs of a comparison that the controls change and the panels show.
 pub(crate) const SIDE: &str = "side";
 /// The selected node.

@@ -82,7 +82,13 @@ impl Task {
             }
             // The modes replace the script, and a scripted run gets no table of two designs.
             Self::Try { requester, jobs } => {
-                *requester == Requester::Sweep && jobs.first().is_some_and(|job| has_script(&job.link))
+                let checked = match requester {
+                    Requester::Trade | Requester::AllModes => 0,
+                    // Its jobs share one link.
+                    Requester::Sweep => 1,
+                    Requester::Year => jobs.len(),
+                };
+                jobs.iter().take(checked).any(|job| has_script(&job.link))
             }
             Self::Mark { .. } | Self::Measure { .. } | Self::CompareRealSystems | Self::Open { .. } => false,
         }

@@ -23,6 +23,7 @@ use crate::state::run::{Accuracy, Run};
 pub enum Requester {
     #[default]
     Trade,
+    Year,
     AllModes,
     Sweep,
 }

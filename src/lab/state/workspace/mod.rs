@@ -194,11 +194,24 @@ impl Workspace {
         self.shows_results(side) || self.page.restrictions.scene.watches_key && self.is_watching()
     }
 
+    /// A year is a result, and it could give away an assignment's solution.
+    pub(crate) fn allows_year(&self) -> bool {
+        (self.page.route.is_lab() || self.page.route.is_embed())
+            && self.shows_results(Side::A)
+            && !(self.runs.is_comparing() || self.is_watching() || self.runs[Side::A].has_shops())
+            && self.page.assignment().is_none()
+    }
+
+    /// The load's controls, a pinned setting and the table of two designs give way to the year.
+    pub fn shows_year(&self) -> bool {
+        self.page.year.is_some() && self.allows_year()
+    }
+
     /// Whether the page has the load's controls and the throughput meter.
     pub fn shows_load(&self) -> bool {
         let is_needed = || self.runs.sides().iter().any(|side| self.runs[*side].is_about_load());
         // Their appearance would give away a result that a class is predicting.
-        !(self.page.route.is_chapter() || self.page.restrictions.hides_results)
+        !(self.page.route.is_chapter() || self.page.restrictions.hides_results || self.shows_year())
             && self.runs[Side::A].load_view.asked.unwrap_or_else(is_needed)
     }
 

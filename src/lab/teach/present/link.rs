@@ -13,7 +13,9 @@ use crate::compare::trade::headings;
 use crate::state::page::SlideMode;
 use crate::state::page::downloads::Needs;
 use crate::state::page::panels::Panel;
-use crate::state::page::suffix::{BEFORE, FULL, KEY, LAST_STEP, PERIOD, REQUEST, STEP, Suffix, TAB, WHY};
+use crate::state::page::suffix::{
+    BEFORE, FULL, KEY, LAST_STEP, PERIOD, REQUEST, STEP, Suffix, TAB, WHY, YEAR,
+};
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
 
@@ -127,6 +129,7 @@ impl Present {
             || workspace.is_watching()
             || workspace.runs.is_comparing()
             || workspace.runs[Side::A].frame.nodes.len() > FEW_NODES
+            || self.showing.link.get(YEAR).is_some()
             || has_subject(&self.showing.link);
         needs_room && self.kind() == Kind::Runs && !self.has_other_view()
     }

@@ -6,7 +6,7 @@ use netsplit_sim::time::Time;
 use super::link;
 use super::list::Slide;
 use super::timing::{self, Timing};
-use crate::state::page::suffix::{BEFORE, LAST_STEP, PERIOD, STEP, TAB};
+use crate::state::page::suffix::{BEFORE, LAST_STEP, PERIOD, STEP, TAB, YEAR};
 use crate::state::run::Run;
 use crate::state::run::account::incident::ChangeKind;
 use crate::state::run::side::Side;
@@ -37,6 +37,10 @@ pub(super) fn staged(slide: Slide, workspace: &Workspace) -> Slide {
         Some(request) => Some(timing::before_request(session, request.invoked)),
         None => timing::before_last_request(session).filter(|_| workspace.is_watching()),
     };
+    // A year doesn't depend on the run's faults, so it needs no playing.
+    if view.get(YEAR).is_some() && step.is_none() {
+        return slide;
+    }
     if view.get(BEFORE).is_some() && step.is_none() {
         // A steady table needs no playing. That of an incident is final once its last request has a result.
         let counted = view.get(PERIOD).and_then(|period| period.split_once(',')?.1.parse().ok()).map(Time);

@@ -9,7 +9,7 @@ use crate::state::page::Page;
 use crate::state::page::downloads::Needs;
 use crate::state::page::panels::Panel;
 use crate::state::page::route::{Embedded, Route};
-use crate::state::page::suffix::{BEFORE, FULL, PERIOD, PIN, REQUEST, STEP};
+use crate::state::page::suffix::{BEFORE, FULL, PERIOD, PIN, PREVIOUS, REQUEST, STEP, YEAR};
 use crate::state::run::Run;
 use crate::state::workspace::Workspace;
 
@@ -74,7 +74,7 @@ impl Share {
                 let route = Route::Embed(card.run.clone()?, card.embed.view);
                 let scenario = run.session.scenario();
                 let mut view = page.view.for_embed();
-                let has_subject = view.get(STEP).or(view.get(BEFORE)).is_some();
+                let has_subject = view.get(STEP).or(view.get(BEFORE)).or(view.get(YEAR)).is_some();
                 if has_recovery && card.embed.view == Embedded::Map && !has_subject {
                     view.add(STEP, &1);
                 }
@@ -105,9 +105,12 @@ pub fn whole_page(workspace: &Workspace) -> Option<String> {
         Route::Embed(code, _) => &Route::Run(code.clone()),
         route => route,
     };
-    // The lab opens with the embed's table of two designs and its pinned setting.
-    let suffix =
-        if page.route.is_embed() { page.view.only(&[BEFORE, PERIOD, PIN]).after("") } else { String::new() };
+    // The lab opens with the embed's table of two designs, its pinned setting and its year.
+    let suffix = if page.route.is_embed() {
+        page.view.only(&[BEFORE, PERIOD, PIN, YEAR, PREVIOUS]).after("")
+    } else {
+        String::new()
+    };
     (page.is_embedded() && !page.is_part)
         .then(|| format!("{}{}{suffix}", page.base.trim_end_matches(EMBED_QUERY), route.print()))
 }

@@ -31,6 +31,7 @@ pub(super) fn faults(lab: &Lab, handle: &Handle) -> Html {
         <details class="group plan">
             <summary>{ texts::RANDOM_FAULTS }</summary>
             { why(lab, Lock::Faults) }
+            <p class="small">{ texts::ONLY_PRESENT_NODES }</p>
             <fieldset>
                 <legend class="kicker">{ texts::KINDS }</legend>
                 { kinds }

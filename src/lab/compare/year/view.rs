@@ -1,0 +1,184 @@
+//! The year's column: its headline, the table of both designs, and a card for each number of failed nodes.
+
+use netsplit_experiments::year::{self, DAYS, Requests, words};
+use netsplit_scenario::metrics::difference::Quantity;
+
+pub use super::offer::Button;
+use super::{Columns, UPTIMES, Year, texts};
+use crate::compare::trade::table::{Cell, Row};
+use crate::compare::trade::{Cost, cost};
+use crate::design::setup::headline::listed;
+use crate::results::meters::numbers::Tone;
+use crate::results::status::result::Headline;
+use crate::results::status::{self, Status};
+use crate::state::workspace::Workspace;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Table {
+    /// Each design's name, and the nodes that its writes need.
+    pub designs: [[String; 2]; 2],
+    /// The days on which writes are down.
+    pub days: [f64; 2],
+    pub writes: Row,
+    /// Reads, and then the price if there is one.
+    pub rows: Vec<Row>,
+    pub cards: Vec<Card>,
+    /// They add up the downtime, and state the assumptions.
+    pub notes: Vec<String>,
+    /// Whether every trial of the two designs has ended.
+    pub is_final: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Card {
+    pub down: usize,
+    pub nodes: usize,
+    pub heading: String,
+    pub time: String,
+    /// The fraction of the writes that fail, and that in words.
+    pub failed: f64,
+    pub result: String,
+    /// The previous design's result, if that has as many nodes.
+    pub before: Option<String>,
+    pub is_watched: bool,
+}
+
+/// Whether the second downtime is really shorter or longer than the first. `None` if it is neither.
+fn is_shorter([old, new]: [f64; 2]) -> Option<bool> {
+    (Quantity::Amount.differs([old, new]) && words::duration(old) != words::duration(new))
+        .then_some(new < old)
+}
+
+impl Columns {
+    /// Both years, once they have figures.
+    fn years(&self, uptime: f64) -> Option<[&year::Year; 2]> {
+        let [old, new] =
+            self.designs.each_ref().map(|one| one.year.as_ref().ok().filter(|year| year.has_figure(uptime)));
+        Some([old?, new?])
+    }
+
+    /// The price of the more available design.
+    fn price(&self, is_shorter: Option<bool>) -> Option<Cost> {
+        cost(self.outcomes.as_ref()?, is_shorter?)
+    }
+}
+
+impl Year {
+    pub(crate) fn headline(&self, workspace: &Workspace) -> Headline {
+        let plain = |text: String| Headline::from(Status::new(status::Tone::Plain, text));
+        let uptime = UPTIMES[workspace.page.year.unwrap_or(0)].1;
+        let Some(columns) = &self.columns else { return plain(texts::PLAYING.to_owned()) };
+        if let Some(problem) = columns.designs.iter().rev().find_map(|design| design.year.as_ref().err()) {
+            return plain(problem.to_string());
+        }
+        let Some(years) = columns.years(uptime) else {
+            return plain(if self.has_failed { texts::NO_WORKER } else { texts::PLAYING }.to_owned());
+        };
+        let times = years.map(|year| year.downtime(Requests::Writes, uptime));
+        let lead = words::lead(Requests::Writes, times[1], columns.designs[1].waiting.is_empty());
+        let (old, is_shorter) = (words::duration(times[0]), is_shorter(times));
+        let comparison = match (is_shorter, self.previous.is_some()) {
+            (Some(_), true) => texts::not(old),
+            (Some(true), false) => texts::LESS_THAN_ONE_NODE.to_owned(),
+            (Some(false), false) => texts::MORE_THAN_ONE_NODE.to_owned(),
+            (None, true) => texts::AS_BEFORE.to_owned(),
+            (None, false) => texts::AS_ONE_NODE.to_owned(),
+        };
+        let rest = match words::reason(years[1], uptime) {
+            _ if years[1].names().len() == 1 && self.previous.is_none() => texts::ONLY_NODE.to_owned(),
+            Some(reason) => texts::with_reason(comparison, reason),
+            None => texts::sentence(comparison),
+        };
+        match is_shorter {
+            Some(true) => {
+                let price =
+                    columns.price(is_shorter).map(|price| texts::but(price.clause)).unwrap_or_default();
+                Headline { gain: texts::gain(lead), ..plain(rest + &price) }
+            }
+            Some(false) => Status::new(status::Tone::Failed, texts::lead(lead, rest)).into(),
+            None => plain(texts::lead(lead, rest)),
+        }
+    }
+
+    /// `None` until both designs have a figure.
+    pub fn table(&self, workspace: &Workspace) -> Option<Table> {
+        let (columns, uptime) = (self.columns.as_ref()?, UPTIMES[workspace.page.year?].1);
+        let years = columns.years(uptime)?;
+        let row = |id, title, subtitle: &str, requests, note: &dyn Fn(&year::Year, f64) -> String| {
+            let times = years.map(|year| year.downtime(requests, uptime));
+            let tone = is_shorter(times).map_or(Tone::None, |is| if is { Tone::Good } else { Tone::Failed });
+            let cell = |side: usize| Cell {
+                value: Some(1.0 - times[side]),
+                text: words::duration(times[side]),
+                unit: "",
+                note: note(years[side], times[side]),
+                tone: if side == 1 { tone } else { Tone::None },
+            };
+            Row {
+                id,
+                title,
+                subtitle: subtitle.to_owned(),
+                cells: [0, 1].map(cell),
+                is_different: tone != Tone::None,
+            }
+        };
+        let reads = row("reads-down", texts::READS_DOWN, "", Requests::Reads, &|year, _| {
+            words::about_reads(year).unwrap_or_default()
+        });
+        let times = years.map(|year| year.downtime(Requests::Writes, uptime));
+        // One node is only a yardstick, so its advantages need no row.
+        let price =
+            columns.price(is_shorter(times).filter(|is_shorter| *is_shorter || self.previous.is_some()));
+        let price = price.map(|price| Row { subtitle: texts::WITHOUT_FAULTS.to_owned(), ..price.row });
+        let need =
+            |side: usize| years[side].need(Requests::Writes).map(|need| need.to_string()).unwrap_or_default();
+        Some(Table {
+            designs: [0, 1].map(|side| [columns.headings[side].clone(), need(side)]),
+            days: times.map(|time| time * DAYS),
+            writes: row("writes-down", texts::WRITES_DOWN, texts::SQUARES, Requests::Writes, &|_, time| {
+                words::nines(time)
+            }),
+            rows: [reads].into_iter().chain(price).collect(),
+            cards: self.cards(years, uptime),
+            notes: words::sum(years[1], uptime).into_iter().chain([words::ASSUMPTIONS.to_owned()]).collect(),
+            is_final: columns.steady.is_empty()
+                && columns.designs.iter().all(|design| design.waiting.is_empty()),
+        })
+    }
+
+    fn cards(&self, [old, new]: [&year::Year; 2], uptime: f64) -> Vec<Card> {
+        let nodes = new.names().len();
+        let before = if self.previous.is_some() && old.names().len() == nodes {
+            old.groups(uptime)
+        } else {
+            Vec::new()
+        };
+        let card = |group: year::Group| {
+            let failed = group.failed[Requests::Writes as usize];
+            let earlier = before.iter().find(|other| other.down == group.down);
+            Card {
+                down: group.down,
+                nodes,
+                heading: words::heading(group.down),
+                time: words::duration(group.time),
+                failed,
+                result: words::result_of_writes(failed),
+                before: earlier
+                    .map(|other| texts::before(words::result(other.failed[Requests::Writes as usize]))),
+                is_watched: self.watched == Some(group.down),
+            }
+        };
+        new.groups(uptime).into_iter().map(card).collect()
+    }
+
+    /// The sentence about the card that plays on the map.
+    pub fn preview_caption(&self) -> Option<String> {
+        let (design, order) = self.preview()?;
+        let names: Vec<String> = order.iter().map(|node| year::node_name(design, *node).to_owned()).collect();
+        Some(match &names[..] {
+            [] => texts::PREVIEW_OF_ALL.to_owned(),
+            [name] => texts::preview_of_one(name),
+            [earlier @ .., last] => texts::preview_of_several(last, listed(earlier)),
+        })
+    }
+}
