@@ -108,6 +108,10 @@ impl ReplicationMode {
         self.is_set(session, session.group_size(), replication_factor(session))
     }
 
+    pub(crate) fn sets(&self, parameter: &str) -> bool {
+        self.settings.iter().any(|(id, _)| *id == parameter)
+    }
+
     fn is_set(&self, session: &Session, nodes: u16, replicas: u64) -> bool {
         let about = session.about();
         let has_value = |(id, to): &(&str, PresetValue)| {

@@ -4,7 +4,7 @@
 //! It only converts TOML to the subset that the lab can read. Validating a scenario here would compile the simulator a
 //! second time for the host, so the tests do that instead.
 //!
-//! It also lists the levels' files for `assignments/challenge.rs`.
+//! It does the same for the experiments in `static/experiments`, and lists the levels' files for `assignments/challenge.rs`.
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -18,11 +18,14 @@ mod checksum;
 
 const LIST: &str = "../../static/examples.toml";
 const RUNS: &str = "../../static/runs";
+const EXPERIMENTS: &str = "../../static/experiments";
 const LEVELS: &str = "../../static/challenges";
 
 fn main() {
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets OUT_DIR"));
-    for (name, code) in [("examples.rs", examples()), ("levels.rs", levels())] {
+    for (name, code) in
+        [("examples.rs", examples()), ("experiments.rs", experiments()), ("levels.rs", levels())]
+    {
         match code {
             Ok(code) => fs::write(out.join(name), code).expect("OUT_DIR is writable"),
             Err(message) => message.lines().for_each(|line| println!("cargo::error={line}")),
@@ -32,8 +35,30 @@ fn main() {
 
 /// The Rust source of a slice with the name and the text of each level's file.
 fn levels() -> Result<String, String> {
-    println!("cargo::rerun-if-changed={LEVELS}");
-    let entries = fs::read_dir(LEVELS).map_err(|error| format!("{LEVELS}: {error}"))?.flatten();
+    Ok(format!("&{:?}", files_in(LEVELS)?))
+}
+
+/// The Rust source of the slice of experiments.
+fn experiments() -> Result<String, String> {
+    let mut code = String::from("&[\n");
+    for (name, text) in files_in(EXPERIMENTS)? {
+        let file = DeTable::parse(&text).map_err(|error| format!("{name}: {error}"))?.into_inner();
+        code += "Experiment { ";
+        for field in ["id", "name", "question", "say", "view", "based_on"] {
+            let is_optional = matches!(field, "view" | "based_on");
+            let value = file.get(field).map_or(is_optional.then_some(""), |value| value.get_ref().as_str());
+            code += &format!("{field}: {:?}, ", value.ok_or(format!("{name}: {field}: expected a text"))?);
+        }
+        let run = file.get("run").and_then(|run| run.get_ref().as_table());
+        code += &format!("packed: {:?} }},\n", packed(run.unwrap_or(&DeTable::new())));
+    }
+    Ok(code + "]")
+}
+
+/// The name and the text of each TOML file, in the order of their names.
+fn files_in(folder: &str) -> Result<Vec<(String, String)>, String> {
+    println!("cargo::rerun-if-changed={folder}");
+    let entries = fs::read_dir(folder).map_err(|error| format!("{folder}: {error}"))?.flatten();
     let mut files = Vec::new();
     for entry in entries.filter(|entry| entry.path().extension().is_some_and(|ending| ending == "toml")) {
         let name = entry.file_name().to_string_lossy().into_owned();
@@ -43,7 +68,7 @@ fn levels() -> Result<String, String> {
         }
     }
     files.sort();
-    Ok(format!("&{files:?}"))
+    Ok(files)
 }
 
 /// The Rust source of the array of examples.
@@ -103,12 +128,17 @@ fn example(entry: &DeValue<'_>) -> Result<String, String> {
         .and_then(DeValue::as_str)
         .map(|words| format!("What if {}?", words.replace('*', "")));
     let listing = group.filter(|_| in_menu).map(|group| (group, question.as_ref().unwrap_or(&title)));
+    let packed = packed(&run);
+    Ok(format!("Example::new({id:?}, {listing:?}, {title:?}, {note:?}, &[{former}], {speed}, {packed:?}),\n"))
+}
+
+fn packed(run: &DeTable<'_>) -> String {
     // At the top level, the plain format allows tables only as sections. Inside a section they can be inline.
     let mut packed = String::from("[run]\n");
-    for (name, value) in &run {
+    for (name, value) in run {
         writeln!(packed, "{} = {}", name.get_ref(), inline(value.get_ref())).expect("a string can grow");
     }
-    Ok(format!("Example::new({id:?}, {listing:?}, {title:?}, {note:?}, &[{former}], {speed}, {packed:?}),\n"))
+    packed
 }
 
 fn read(path: &Path) -> Result<String, String> {

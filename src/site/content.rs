@@ -15,6 +15,7 @@ use crate::algorithms::{self, Algorithm};
 use crate::cache::BuildCache;
 use crate::challenges::{self, Challenge};
 use crate::examples::{self, Example};
+use crate::experiments::{self, Experiment};
 use crate::{exercises, main_path, practice_links};
 
 pub(crate) struct Content {
@@ -26,6 +27,7 @@ pub(crate) struct Content {
     pub(crate) terms: Vec<Term>,
     pub(crate) lessons: Vec<Lesson>,
     pub(crate) examples: Vec<Example>,
+    pub(crate) experiments: Vec<Experiment>,
     pub(crate) cache: BuildCache,
     /// The results of [`Self::term_called`], as indices into `terms`. Each term's page looks up the terms of every scene.
     lookups: RefCell<BTreeMap<String, Option<usize>>>,
@@ -38,6 +40,7 @@ impl Content {
         let content = Self {
             folder: folder.to_owned(),
             algorithms: algorithms::read(folder, &book)?,
+            experiments: experiments::read(folder, &book)?,
             book,
             challenges: challenges::read(folder, cache)?,
             exercises: exercises::read(folder)?,

@@ -15,6 +15,7 @@ mod covers;
 mod document;
 mod examples;
 mod exercises;
+mod experiments;
 mod generate;
 mod main_path;
 mod manual;

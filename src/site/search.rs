@@ -1,4 +1,4 @@
-//! Lists the terms, scenes, algorithms, challenges, exercises, lab examples, lesson plans and the manual for the search, each with the texts that it is found by.
+//! Lists the terms, scenes, algorithms, challenges, exercises, lab examples, experiments, lesson plans and the manual for the search, each with the texts that it is found by.
 
 use netsplit_content::chapters::Placed;
 use netsplit_content::course::Lesson;
@@ -13,6 +13,7 @@ use crate::examples::Example;
 use crate::examples::answer::MOMENTS;
 use crate::examples::choice::Choice;
 use crate::examples::figure::Figure;
+use crate::experiments::Experiment;
 use crate::manual::{Article, Manual};
 use crate::pages::example::anchor;
 use crate::pages::{choice, scene as scene_page};
@@ -35,6 +36,7 @@ pub(crate) fn index(content: &Content, manual: &Manual) -> String {
         .chain([exercise_list(), node_api()])
         .chain(content.exercises.iter().map(exercise))
         .chain(content.examples.iter().map(|one| example(content, one)))
+        .chain(content.experiments.iter().map(experiment))
         .chain(content.lessons.iter().map(lesson))
         .chain(manual.articles.iter().map(article));
     search::write(&entries.collect::<Vec<_>>())
@@ -177,6 +179,14 @@ fn add_designs(entry: &mut Entry, choice: &Choice) {
 
 fn without_code(text: &str) -> String {
     text.replace('`', "")
+}
+
+fn experiment(one: &Experiment) -> Entry {
+    let mut entry = Entry::new(one.path(), "Experiment", &one.question, OTHER_PRIORITY);
+    entry.add(Field::Keyword, ["experiment"]);
+    entry.add(Field::Detail, [&one.name]);
+    entry.add(Field::Summary, [&one.say]);
+    entry
 }
 
 fn lesson(lesson: &Lesson) -> Entry {

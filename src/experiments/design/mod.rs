@@ -40,7 +40,18 @@ pub fn mode_of(
     let is_set = |mode: &&ReplicationMode| {
         mode.protocol == scenario.protocol.name && mode.changes_to(scenario).is_empty()
     };
-    chosen.filter(is_set).or_else(|| MODES.iter().filter(is_set).min_by_key(|mode| !mode.is_data_type))
+    // A single node has the counts of every mode, so only its choices tell them apart.
+    let ignores_a_choice = |mode: &ReplicationMode| {
+        let mut choices = scenario
+            .protocol
+            .parameters
+            .iter()
+            .filter(|(_, value)| matches!(value, ParameterValue::Choice(_)));
+        scenario.group_size() == 1 && !choices.all(|(id, _)| mode.sets(id))
+    };
+    let usual =
+        || MODES.iter().filter(is_set).min_by_key(|mode| (!mode.is_data_type, ignores_a_choice(mode)));
+    chosen.filter(is_set).or_else(usual)
 }
 
 /// Gives `new`, which is `old` with other nodes or shards, the mode that `old` has at its start and after each step that

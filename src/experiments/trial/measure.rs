@@ -1,6 +1,7 @@
 //! Measures the run of a trial.
 
 use netsplit_checkers::Verdict;
+use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::Session;
 use netsplit_scenario::describe::units;
 use netsplit_scenario::metrics::lost_writes::{LostWrites, Paths, time_of};
@@ -56,7 +57,8 @@ pub(super) fn describe_design(session: &mut Session, outcome: &mut Outcome) {
 /// Whether a read asks a replica that has the latest acknowledged write. That keeps reads fresh without being linearizable.
 pub(super) fn quorums_overlap(session: &Session, replicas: usize) -> bool {
     let contract = session.contract();
-    matches!((contract.reads, contract.writes), (Needs::Any(r), Needs::Any(w)) if usize::from(r + w) > replicas)
+    session.profile().coordinator == Coordinator::AnyReplica
+        && matches!((contract.reads, contract.writes), (Needs::Any(r), Needs::Any(w)) if usize::from(r + w) > replicas)
 }
 
 /// Adds the writes that the repair has lost.

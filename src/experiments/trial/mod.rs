@@ -3,6 +3,7 @@
 //! [`play`] does that in one call. A worker uses a [`Trial`], which does it in slices. A run depends only on its scenario, so an
 //! [`Outcome`] never expires. [`netsplit_scenario::metrics::difference`] decides whether two outcomes really differ.
 
+mod costs;
 pub mod crashes;
 mod diagnosis;
 mod measure;
@@ -20,6 +21,7 @@ use netsplit_sim::sharding::ShardMap;
 use netsplit_sim::time::{Span, Time};
 use serde::{Deserialize, Serialize};
 
+pub use costs::Costs;
 use crashes::{Crashes, Part};
 pub(crate) use measure::checker_of;
 pub use measure::{is_stale, totals_so_far};
@@ -79,6 +81,8 @@ pub struct Trial {
     plan: Plan,
     phase: Phase,
     outcome: Outcome,
+    /// The number of messages that were sent before the period.
+    earlier_messages: u64,
     crashes: Option<Box<Crashes>>,
 }
 
@@ -101,12 +105,12 @@ pub enum Step {
 impl Trial {
     pub fn new(plan: Plan) -> Self {
         let outcome = Outcome { period: plan.period, ..Outcome::default() };
-        Self { plan, phase: Phase::BeforePeriod, outcome, crashes: None }
+        Self { plan, phase: Phase::BeforePeriod, outcome, earlier_messages: 0, crashes: None }
     }
 
     /// Handles up to `budget` events of a session from [`Plan::start`].
     pub fn advance(&mut self, session: &mut Session, budget: u64) -> Step {
-        let Self { plan, phase, outcome, crashes } = self;
+        let Self { plan, phase, outcome, earlier_messages, crashes } = self;
         match crashes.as_mut().map(|crashes| crashes.play_next(&mut outcome.crashes)) {
             Some(Ok(true)) => return Step::Playing,
             Some(Err(failure)) => return Step::Finished(Err(failure)),
@@ -135,12 +139,17 @@ impl Trial {
                 if matches!(plan.measure, Measure::Meters { .. }) && !session.is_sharded() {
                     outcome.meters.leader = frame(session).leader().map(|node| node.0);
                 }
+                *earlier_messages = session.cluster().totals().messages;
                 *phase = Phase::InPeriod;
                 Step::Playing
             }
             Phase::InPeriod => {
                 match &plan.measure {
-                    Measure::Totals { in_steps } => measure::totals(session, *in_steps, outcome),
+                    Measure::Totals { in_steps } => {
+                        measure::totals(session, *in_steps, outcome);
+                        let messages = session.cluster().totals().messages - *earlier_messages;
+                        outcome.costs = costs::of(session, plan.period.sent(), messages);
+                    }
                     Measure::Meters { .. } => {
                         if let Err(failure) = measure::meters(session, outcome) {
                             return Step::Finished(Err(failure));

@@ -3,8 +3,8 @@
 use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
-use super::Period;
 use super::crashes::Played;
+use super::{Costs, Period};
 
 /// Totals in steps are taken at the period's start, and after each of this many equal steps.
 pub(super) const STEPS: u64 = 60;
@@ -21,6 +21,7 @@ pub struct Outcome {
     /// The median time from sending a write until every replica shows it. `None` with shards or caches, and if most writes
     /// don't get that far.
     pub visible_ms: Option<f64>,
+    pub costs: Costs,
     /// Whether some of the lost writes are lost only after the added repair.
     pub needs_repair: bool,
     /// Such as `synchronous replication`. This and the following fields describe the end of the period.

@@ -139,6 +139,12 @@ fn content(mark: &ClientMark, room: f64) -> (Rect, (Html, Html, Rect)) {
     let heading = html! {
         <>
             { portrait(mark.portrait, Point::new(body.x + FACE - 2.0, body.centre().y), FACE) }
+            if mark.has_cache {
+                <g class="cache-mark" transform={translate(Point::new(body.x + 2.0, body.centre().y + FACE - 6.0))}>
+                    <title>{ texts::HAS_CACHE }</title>
+                    <path d="M-8-6v12c0 4 16 4 16 0v-12c0-4-16-4-16 0c0 4 16 4 16 0M-8 0c0 4 16 4 16 0" />
+                </g>
+            }
             <text translate="no" class="at-start" x={px(x)} y={px(top)} font-size={px(FONT_SIZE)}>{ name.clone() }</text>
             { side_by_side(tiles, Rect::new(body.right() - tiles_width - 9.0, body.centre().y - TILE / 2.0, tiles_width, TILE)) }
             if has_latencies { <text translate="no" class="latencies at-start" font-size={px(size)}>{ for latencies.into_iter().enumerate().map(latency) }</text> }

@@ -15,6 +15,7 @@ texts! {
     is_fixed(node) = "{node} can’t be moved";
     inside(site) = "Inside {site}";
     THE_CLUSTER = "The cluster";
+    HAS_CACHE = "This client has a cache";
     MAP_HELP = "Map of nodes, clients and links. Tab into the map, then use the arrow keys to move around. Enter grabs a \
         node or cuts a link, X starts a partition, and M opens a menu. Messages in flight are listed under “State”.";
     LINKS = "Links";

@@ -28,7 +28,11 @@ pub(super) fn is_empty(lab: &Lab) -> bool {
 
 /// A followed request takes the whole column.
 pub(super) fn has_table(lab: &Lab) -> bool {
-    lab.compare.trade.has_table() && has_headline(lab) && !lab.explain.follow.is_open()
+    lab.compare.trade.has_table() && !lab.hides_table() && has_headline(lab) && !lab.explain.follow.is_open()
+}
+
+pub(super) fn has_trend(lab: &Lab) -> bool {
+    lab.shows_trend() && has_headline(lab)
 }
 
 pub(super) fn has_year(lab: &Lab) -> bool {
@@ -58,9 +62,15 @@ pub(super) fn ResultColumn(HandleProps { handle }: &HandleProps) -> Html {
         };
     }
     let tone = headline.as_ref().map_or(Tone::Plain, |headline| headline.status.tone);
-    let has_meters = handle.read().shows_meters() && !has_table(&handle.read());
+    let has_meters = handle.read().shows_meters() && !has_table(&handle.read()) && !has_trend(&handle.read());
     let meters = has_meters.then(|| list::in_column(handle, tone, watch::picture));
-    let moved_keys = SHARDING.get().filter(|_| headline.is_some()).map(|code| (code.move_meters)(handle));
+    let moved_keys = SHARDING
+        .get()
+        .filter(|_| headline.is_some() && !has_trend(&handle.read()))
+        .map(|code| (code.move_meters)(handle));
+    let switches = lazy::here()
+        .filter(|_| headline.is_some() && handle.read().has_pin())
+        .map(|tools| (tools.column_switches)(handle));
     let lab = &mut *handle.write();
     let mut words = String::new();
     let (sentences, main_button) = match headline {
@@ -80,10 +90,12 @@ pub(super) fn ResultColumn(HandleProps { handle }: &HandleProps) -> Html {
     let tools = lazy::here();
     let (capacity, offers_capacity) = SHARDING
         .get()
-        .filter(|_| lab.page().has_tools())
+        .filter(|_| lab.page().has_tools() && !has_trend(lab))
         .and_then(|code| (code.capacity_button)(lab, handle))
         .unwrap_or_default();
-    let has_offer = lab.compare.trade.has_button() || lab.explain.watch.offer().is_some() || offers_capacity;
+    let has_offer = lab.compare.trade.has_button() && !has_trend(lab)
+        || lab.explain.watch.offer().is_some()
+        || offers_capacity;
     // An offer's small line keeps its room while there is a fault.
     let actions = classes!(
         "actions",
@@ -102,8 +114,10 @@ pub(super) fn ResultColumn(HandleProps { handle }: &HandleProps) -> Html {
             { moved_keys.unwrap_or_default() }
             { meters.unwrap_or_default() }
             if let Some(tools) = tools.filter(|_| has_table(lab)) { { (tools.designs_table)(handle) } }
+            if let Some(tools) = tools.filter(|_| has_trend(lab)) { { (tools.trend_column)(handle) } }
+            { switches.unwrap_or_default() }
             <div class={actions} onclick={repairs.hold}>
-                if let Some(tools) = tools { { (tools.trade_button)(handle) } }
+                if let Some(tools) = tools.filter(|_| !has_trend(lab)) { { (tools.trade_button)(handle) } }
                 { capacity }
                 if sentences.is_some() { { status::offers(lab, handle) }{ repairs.buttons }{ main_button } }
             </div>

@@ -31,6 +31,7 @@ use gloo::timers::callback::{Interval, Timeout};
 use netsplit_lab::Route;
 use netsplit_lab::results::status::long_note;
 use netsplit_lab::shell::Download;
+use netsplit_lab::state::examples::experiments;
 use netsplit_lab::state::geometry::Size;
 use netsplit_lab::state::page::downloads::Needs;
 use netsplit_lab::state::page::effect::Effect;
@@ -193,6 +194,7 @@ impl Component for Shell {
                 .then_some("buttons-first"),
             column::has_table(&lab).then_some("with-designs"),
             column::has_year(&lab).then_some("with-year"),
+            column::has_trend(&lab).then_some("with-trend"),
             has_tools.then_some("with-tools"),
             lab.workspace.shows_shards().then_some("with-shards"),
             lab.assignment().map(|_| "with-goals"),
@@ -239,7 +241,7 @@ impl Component for Shell {
                         if embeds_diagram { { lazy::show(|tools| tools.diagram, &page) } }
                         if lab.teach.present.is_on() { { lazy::show(|tools| tools.presentation, &page) } }
                         <div class="caption-row" hidden={route.is_chapter() && lab.workspace.out.notices().is_empty()}>
-                            if let Some(note) = long_note(&lab.workspace) { <p class="run-note">{ note }</p> }
+                            if let Some(note) = long_note(&lab.workspace) { { run_note(&lab, note) } }
                             <Caption handle={handle.clone()} />
                             if !route.is_page() && !has_tools { { notices() } }
                         </div>
@@ -288,6 +290,21 @@ impl Component for Shell {
         if let Some(at_ms) = waiting_frame {
             ctx.link().send_message(Msg::Frame(at_ms));
         }
+    }
+}
+
+/// An experiment's note has its question, and a link to the next one.
+fn run_note(lab: &Lab, note: &str) -> Html {
+    let Some(experiment) = experiments::of(lab.run(Side::A).session.scenario()) else {
+        return html! { <p class="run-note">{ note }</p> };
+    };
+    html! {
+        <p class="run-note" data-experiment={experiment.id}>
+            <b>{ experiment.question }</b>{ " " }{ note }
+            if let Some(next) = experiment.next() {
+                { " " }<a href={Route::Experiment(next.id.to_owned()).print()} data-control="next-experiment">{ texts::next_experiment(next.name) }</a>
+            }
+        </p>
     }
 }
 

@@ -26,10 +26,11 @@ texts! {
     LEAVE_SCENE = "Leave scene";
     BACK_TO_THE_LAB = "Back to the lab";
 
+    next_experiment(name) = "Next: {name}\u{a0}→";
     TOOLS = "Tools";
     STATE = "State";
     TIMELINE = "Timeline";
-    GUARANTEES = "Guarantees";
+    GUARANTEES = "Results";
     VIOLATED = " violated";
     SETTINGS = "Settings";
     ASSIGNMENT = "Assignment";

@@ -50,6 +50,8 @@ pub(crate) static TOOLS: Tools = Tools {
     follow_arrows: view::<follow::arrows::FollowArrows>,
     load_controls: crate::design::load::controls,
     pinned_slider: crate::compare::pin::slider,
+    trend_column: view::<crate::compare::pin::trend::TrendColumn>,
+    column_switches: crate::compare::pin::trend::switches,
     year_slider: crate::compare::year::slider,
     year_column: view::<crate::compare::year::YearColumn>,
     present_key: |lab, key, event| present::key(lab, key, event).and_then(crate::state::widgets::handle::act),

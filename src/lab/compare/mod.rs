@@ -3,6 +3,7 @@
 pub mod all_modes;
 pub mod pin;
 pub mod side_by_side;
+mod source;
 pub mod sweep;
 pub mod trade;
 pub mod year;
@@ -39,9 +40,11 @@ impl Compare {
         }
     }
 
-    /// Whether the table of two designs or the year is open, so that the headline is about that.
+    /// Whether the table of two designs, a trend or the year is open, so that the headline is about that.
     pub(crate) fn has_table(&self, workspace: &Workspace) -> bool {
-        self.trade.is_comparing(&workspace.runs[Side::A]) || workspace.shows_year()
+        self.trade.is_comparing(&workspace.runs[Side::A])
+            || workspace.shows_year()
+            || self.pin.shows_trend(workspace)
     }
 
     /// Adds the table of two designs, the pinned setting and the year, which embeds and slides show too.

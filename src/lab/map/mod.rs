@@ -104,11 +104,12 @@ pub struct Map<'a> {
     explained: Option<&'a Values>,
     /// Whether the table of two designs is open beside the map.
     has_table: bool,
+    has_trend: bool,
 }
 
 impl Map<'_> {
-    pub(crate) fn beside_table(self, has_table: bool) -> Self {
-        Self { has_table, ..self }
+    pub(crate) fn beside_table(self, has_table: bool, has_trend: bool) -> Self {
+        Self { has_table, has_trend, ..self }
     }
 
     /// Whether a class is still predicting the result, so that states and latencies stay hidden.
@@ -226,7 +227,7 @@ impl MapState {
 
     /// Like [`Self::read`], for a run that isn't open.
     pub(crate) fn read_run<'a>(&'a self, run: &'a Run, workspace: &'a Workspace) -> Map<'a> {
-        Map { run, state: self, workspace, explained: None, has_table: false }
+        Map { run, state: self, workspace, explained: None, has_table: false, has_trend: false }
     }
 
     /// Catches up with the run's new frame.

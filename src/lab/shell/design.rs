@@ -112,9 +112,9 @@ impl Lab {
         period.inspect(|period| self.replay_period(*period, plays_on)).is_some()
     }
 
-    /// After a steady period, the playhead stays where it is.
+    /// After a steady period, and under a trend, the playhead stays where it is.
     fn replay_period(&mut self, period: Period, plays_on: bool) {
-        if !is_steady(period, self.run(Side::A).session.scenario()) {
+        if !is_steady(period, self.run(Side::A).session.scenario()) && !self.shows_trend() {
             // The features have to drop their state of the old run before the replay starts.
             self.deliver_events();
             let end = End { until: period.end(), plays_on };

@@ -5,6 +5,7 @@ use netsplit_gradebook::assignment::Assignment;
 
 use super::downloads::TeachingTools;
 use super::{Lab, Preferences, To};
+use crate::compare::pin::Column;
 use crate::design::sharding::actions::SplitDrag;
 use crate::design::sharding::band;
 use crate::explain::watch;
@@ -58,12 +59,23 @@ impl Lab {
     }
 
     pub fn map(&self, side: Side) -> Map<'_> {
-        self.maps[side].read(&self.workspace).beside_table(self.compare.has_table(&self.workspace))
+        self.maps[side]
+            .read(&self.workspace)
+            .beside_table(self.compare.has_table(&self.workspace), self.shows_trend())
     }
 
     /// Whether a pinned setting has taken the place of the load's controls.
     pub fn has_pin(&self) -> bool {
         self.compare.pin.is_shown(&self.workspace)
+    }
+
+    pub fn shows_trend(&self) -> bool {
+        self.compare.pin.shows_trend(&self.workspace)
+    }
+
+    /// Whether the user has chosen the trend or the meters, although there may be a table of two designs.
+    pub fn hides_table(&self) -> bool {
+        self.has_pin() && self.compare.pin.column() != Column::Table
     }
 
     /// Whether the year has the column. An explanation takes precedence.

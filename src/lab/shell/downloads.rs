@@ -18,6 +18,7 @@ use crate::teach::present::list;
 /// diagram's settings only through these pointers, so that the first download doesn't contain them.
 pub(super) struct TeachingTools {
     pub(super) open_tool: fn(&mut Lab, Tool),
+    pub(super) open_experiment: fn(&mut Lab, &str),
     pub(super) open_presentation: fn(&mut Lab, &str, usize, Audience),
     /// Gets the assignment's code, the student's run, and whether that run is open already.
     pub(super) open_assignment: fn(&mut Lab, &str, Option<&str>, bool),
@@ -41,6 +42,7 @@ pub(super) struct TeachingTools {
 
 pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
     open_tool: Lab::open_tool,
+    open_experiment: Lab::open_experiment,
     open_presentation: |lab, list, index, audience| {
         lab.teach.present.open_list(&mut lab.workspace, &mut lab.teach.guided, list, index, audience);
     },
@@ -55,9 +57,11 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
         lab.explain.stepper.draw(&lab.explain.story, side, lab.map(side), picture);
     },
     mark_status: |lab, status| lab.teach.assignments.mark_status(&lab.workspace, status),
-    headline: |lab, live| match lab.shows_year() {
-        true => lab.compare.year.headline(&lab.workspace),
-        false => lab.compare.trade.headline(&lab.workspace, lab.map(Side::A), live),
+    headline: |lab, live| match () {
+        () if lab.shows_year() => lab.compare.year.headline(&lab.workspace),
+        () if lab.shows_trend() => lab.compare.pin.headline(lab.run(Side::A)),
+        () if lab.hides_table() => live,
+        () => lab.compare.trade.headline(&lab.workspace, lab.map(Side::A), live),
     },
     mark_meters: |lab, view| lab.teach.assignments.mark_meters(&lab.workspace, view),
     side_titles: |lab| lab.compare.titles.get(&lab.workspace),
@@ -84,6 +88,7 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
         let is_held = lab.is_holding() || lab.explain.stepper.is_open();
         let (has_menu, has_pin) = (lab.design.headline.open_menu().is_some(), lab.has_pin());
         lab.compare.trade.tick(&mut lab.workspace, is_held, has_menu, has_pin);
+        lab.compare.pin.tick_trend(&mut lab.workspace, is_held);
         lab.teach.present.tick(&mut lab.workspace, has_pin);
         lab.explain_slide();
     },

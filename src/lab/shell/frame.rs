@@ -115,8 +115,9 @@ impl Lab {
 
     fn look(&self) -> impl PartialEq + use<> {
         let link = self.teach.share.card().map(|card| card.address.clone());
+        let pin = (self.has_pin(), self.compare.pin.look());
         let year = (self.shows_year(), self.compare.year.look(), self.preview.is_some());
-        (self.clock().playing, self.clock().rebuilding, self.compare.trade.look(), link, self.has_pin(), year)
+        (self.clock().playing, self.clock().rebuilding, self.compare.trade.look(), link, pin, year)
     }
 
     /// Whether the user or the lab is in the middle of something that takes many frames.

@@ -10,6 +10,7 @@ mod display;
 mod downloads;
 mod events;
 mod exits;
+mod experiments;
 mod following;
 mod frame;
 mod linked_view;

@@ -34,6 +34,10 @@ impl Lab {
                 self.return_to_lab();
                 setup::examples::open_by_id(&mut self.workspace, &id);
             }
+            (Route::Experiment(id), Some(tools)) => {
+                self.return_to_lab();
+                (tools.open_experiment)(self, &id);
+            }
             (Route::Open(tool), Some(tools)) => {
                 self.return_to_lab();
                 (tools.open_tool)(self, tool);

@@ -44,7 +44,7 @@ impl Lab {
         }
     }
 
-    /// The table of two designs, the offers and the year look for their results in the next frame. The others continue immediately,
+    /// The table of two designs, the offers, the trend and the year look for their results in the next frame. The others continue immediately,
     /// because a hidden tab has no frames.
     fn on_trial_report(&mut self, worker: u8, report: Report) {
         let (workspace, compare) = (&mut self.workspace, &mut self.compare);
@@ -58,6 +58,7 @@ impl Lab {
             }
             Report::Failed(problem) => match workspace.trials.on_failure(worker, &mut workspace.out) {
                 Some(Requester::Trade) => compare.trade.on_failure(),
+                Some(Requester::Trend) => compare.pin.set_failed(true),
                 Some(Requester::Year) => compare.year.set_failed(true),
                 Some(Requester::AllModes) => compare.all_modes.on_failure(problem),
                 Some(Requester::Sweep) => compare.sweep.on_failure(workspace, problem),
@@ -108,6 +109,7 @@ impl Lab {
                 }
                 Task::Try { requester: Requester::AllModes, .. } => self.compare.all_modes.retry(),
                 Task::Try { requester: Requester::Year, .. } => self.compare.year.set_failed(false),
+                Task::Try { requester: Requester::Trend, .. } => self.compare.pin.set_failed(false),
                 Task::CompareRealSystems => self.check.real_systems.compare(out),
                 Task::Open { .. } => self.check.history.check(out),
                 Task::ReadScenario { .. } => out.push(Effect::Work(JobQueue::Scenario, task)),

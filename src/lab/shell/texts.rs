@@ -6,6 +6,7 @@ texts! {
     NOT_LOADED = "A part of this page did not load. Check your connection.";
     unknown_address(fragment) = "This link can’t be opened, because the lab doesn’t recognise “{fragment}”. \
         The run that you see isn’t from the link. Check that you copied the whole address.";
+    no_such_experiment(id) = "There is no experiment called “{id}”. The Examples menu lists them under “From the book”.";
     NOT_AN_ASSIGNMENT = "That isn’t the link of an assignment. Paste the link that you gave your students, which contains “#/task/” or “#assignment=”.";
     LEVEL_RESET = "The level was reset.";
     STARTED_OVER = "The assignment was reset.";

@@ -57,8 +57,13 @@ pub(crate) fn is_slide() -> bool {
     element(":root[data-wall]").is_some()
 }
 
-/// The address of a run in the lab.
+/// The address of a run in the lab, unless the page names an experiment because the run would lose its lesson there.
 pub(crate) fn lab_address(link: &str) -> String {
+    if let Some(address) =
+        element("#open-in-lab[data-experiment]").and_then(|link| link.get_attribute("href"))
+    {
+        return address;
+    }
     let root = element(":root").and_then(|page| page.get_attribute("data-root")).unwrap_or_default();
     format!("{root}lab/#/lab/{link}")
 }

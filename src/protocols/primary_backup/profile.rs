@@ -168,6 +168,13 @@ pub(crate) static PROFILE: Profile = Profile {
         ("failover", "controller"),
         ("in_sync", "on"),
     ],
+    dependent_parameters: &[
+        ("epochs", "failover"),
+        ("detector", "failover"),
+        ("suspect_after", "failover"),
+        ("heartbeat", "failover"),
+        ("phi", "detector"),
+    ],
     advanced_parameters: &[
         "without_majority",
         "demotion",

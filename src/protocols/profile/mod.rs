@@ -29,6 +29,8 @@ pub struct Profile {
     pub lab_choices: &'static [(&'static str, &'static str)],
     /// The ids of the parameters that imitate details of real systems. The lab lists them under “More”.
     pub advanced_parameters: &'static [&'static str],
+    /// Pairs of ids. The first parameter matters only while the second one has left its first choice, so until then it is under “More” too.
+    pub dependent_parameters: &'static [(&'static str, &'static str)],
     /// Choices, as parameter id and choice id, with which the controller changes the group's members
     /// ([`crate::supervision`]). A parameter can't change between them and its other choices during a run.
     pub controller_choices: &'static [(&'static str, &'static str)],
@@ -86,6 +88,7 @@ impl Profile {
         reset_by_presets: &[],
         lab_choices: &[],
         advanced_parameters: &[],
+        dependent_parameters: &[],
         controller_choices: &[],
         session_choices: &[],
         choice_for_removal: None,

@@ -13,6 +13,7 @@ use crate::algorithms::Algorithm;
 use crate::challenges::AFTER_CHAPTER;
 use crate::content::{Content, lesson_path};
 use crate::document::Page;
+use crate::experiments::Experiment;
 use crate::main_path::{has_scene, view};
 use crate::practice_links::{self, TEST_YOURSELF};
 use crate::widgets::footer::footer;
@@ -143,6 +144,11 @@ fn section(links: &Links<'_>, chapter: &Chapter, section: &Section) -> Html {
 
 fn card(links: &Links<'_>, one: Placed<'_>) -> Html {
     let scene = &one.card.main.scene;
+    let experiments =
+        links.content.experiments.iter().filter(|experiment| experiment.cards.contains(&scene.slug));
+    let experiment = |one: &Experiment| {
+        html! { <p class="experiment">{ "In the lab: " }<a href={links.to(&one.path())}>{ one.question.clone() }</a></p> }
+    };
     html! {
         <li><a href={links.to(&one.path())} data-card={ids(&one)} data-term={one.card.term.clone()}>
             { links.cover(one.id()) }
@@ -157,7 +163,7 @@ fn card(links: &Links<'_>, one: Placed<'_>) -> Html {
                 </p>
             </div>
             <span class="tick"><span>{ "Done" }</span></span>
-        </a></li>
+        </a>{ for experiments.map(experiment) }</li>
     }
 }
 

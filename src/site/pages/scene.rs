@@ -231,6 +231,12 @@ fn end_card(links: &Links<'_>, one: Placed<'_>, scene: &Scene, is_deeper: bool) 
     let examples = links.content.examples.iter().filter(|example| example.scenes.contains(&scene.slug));
     let examples =
         examples.map(|example| link(&example.lab_path(), format!("Try “{}” in the lab", example.title)));
+    let experiment = links
+        .content
+        .experiments
+        .iter()
+        .find(|one| one.opened_by.contains(&scene.slug))
+        .map(|one| one.path());
     // Three exits are in view, and “Go deeper” takes the place of the practice question.
     let goes_deeper = links.content.book.offers_deeper(card) && !is_deeper;
     let practice = practice_links::of_card(card);
@@ -251,7 +257,7 @@ fn end_card(links: &Links<'_>, one: Placed<'_>, scene: &Scene, is_deeper: bool) 
                     } else if let Some(path) = &practice {
                         <a class="action to-practice" href={links.to(path)}>{ TEST_YOURSELF }</a>
                     }
-                    if scene.next_scene != LAB { <a class="action" id="open-in-lab" href={links.to("lab/")}>{ "Open in the lab" }</a> }
+                    if scene.next_scene != LAB { <a class="action" id="open-in-lab" href={links.to(experiment.as_deref().unwrap_or("lab/"))} data-experiment={experiment.is_some().then_some("")}>{ "Open in the lab" }</a> }
                 </p>
             </div>
             if opens_section && !is_deeper && !section.introduction.is_empty() {

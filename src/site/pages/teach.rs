@@ -32,7 +32,7 @@ pub(super) fn page(content: &Content) -> Page {
         ),
         (
             "my-lessons",
-            "My lessons",
+            "My slides",
             html! {
                 <>
                     <p>{ "Build your own lesson from scenes, glossary terms and lab runs, and add a question to each slide. Your lessons stay in this browser, and you can share each one as a link." }</p>

@@ -36,7 +36,7 @@ REPOSITORY_URL ?= $(shell git --git-dir=.git remote get-url origin 2>/dev/null |
 # With the folders themselves, so that a deleted file counts as a change too.
 CODE := Cargo.toml Cargo.lock $(shell find src \( -path src/tools/site -o -path src/tools/make -o -path src/tools/licences -o -path src/site \) -prune -o -not -name '*.md' -print)
 # The lab's examples and levels are compiled in.
-CODE += static/examples.toml $(RUNS) $(LEVELS)
+CODE += static/examples.toml $(RUNS) $(LEVELS) $(call content,static/experiments)
 # So are the exercises.
 EXERCISES := $(wildcard static/exercises static/exercises/* static/exercises/*/*)
 CODE += $(EXERCISES)
@@ -196,7 +196,7 @@ $(LICENCES): Cargo.lock $(ENGINE) $(CODEMIRROR) $(wildcard LICENSE-* src/tools/l
 
 # make tracks all the generated pages by index.html. The covers among them have these style sheets built in.
 COVER_STYLES := static/styles/diagram.css static/styles/site/tokens.css static/styles/scene/figures.css static/styles/scene/stage.css static/styles/scene/servers.css static/styles/scene/cover.css $(wildcard static/styles/drawings/*.css)
-$(INTO)/index.html: $(GENERATOR) $(TERMS) $(SCENES) $(LEVELS) $(EXERCISES) $(call content,static/course static/algorithms) static/examples.toml $(RUNS) $(ANSWERS) $(COVER_STYLES) $(MANUAL)
+$(INTO)/index.html: $(GENERATOR) $(TERMS) $(SCENES) $(LEVELS) $(EXERCISES) $(call content,static/course static/algorithms static/experiments) static/examples.toml $(RUNS) $(ANSWERS) $(COVER_STYLES) $(MANUAL)
 	@REPOSITORY_URL="$(REPOSITORY_URL)" $(STAGE) 'write the pages' $(GENERATE) --no-validate static $(TERMS) $(OUT) $(if $(ADDRESS),"$(ADDRESS)")
 
 STILL_STYLES := $(BUILT_IN_STYLES) static/styles/lab/tokens.css static/styles/scene/still.css

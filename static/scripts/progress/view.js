@@ -80,7 +80,7 @@
       sentences.push('To use the file’s draft, select “Reset” in that exercise, and import the file again.');
     }
     if (imported.slides.some((slide) => !now.slides.includes(slide))) {
-      sentences.push('Some slides didn’t fit, because your list is full. Remove some in “My lessons”, and import the file again.');
+      sentences.push('Some slides didn’t fit, because your list is full. Remove some in “My slides”, and import the file again.');
     }
     if (imported.hasUnknownFields) sentences.push('Some of the progress needs a newer version of Netsplit, so import it again after an update.');
     return sentences.join(' ');

@@ -81,7 +81,7 @@ test('an address opens an example, also when only the fragment changes, and Back
 });
 
 const TOOLS = {
-  'lessons': '.present-panel h3:text-is("My lessons")',
+  'lessons': '.present-panel h3:text-is("My slides")',
   'find-failure': '[data-view="hunt"]',
   'grading': '[data-control="grading-link"]:focus',
   'assignment': '[data-control="task-link"]',

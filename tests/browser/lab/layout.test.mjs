@@ -22,7 +22,7 @@ test('a first visitor meets the sentence, the map, three meters, five tabs, and 
   const page = await open();
   assert.equal(await page.locator('.headline .choose').count(), 4);
   assert.equal(await page.locator('[data-meter]').count(), 3);
-  assert.deepEqual(await page.locator('.tabs button').allInnerTexts(), ['State', 'Timeline', 'Guarantees', 'Compare', 'Settings']);
+  assert.deepEqual(await page.locator('.tabs button').allInnerTexts(), ['State', 'Timeline', 'Results', 'Compare', 'Settings']);
   const pressed = await page.locator('#app').locator('a[href], button:not(.tabs *), select, input, summary, [tabindex="0"]').evaluateAll((elements) =>
     elements.filter((element) => element.checkVisibility()).map((element) => element.dataset.control ?? element.id));
   assert.ok(pressed.length <= 18, `${pressed.length} things: ${pressed.join(', ')}`);
@@ -98,7 +98,7 @@ test('a notice covers neither the map nor the headline', async () => {
   }
 });
 
-test('the Guarantees tab counts the violated guarantees', async () => {
+test('the Results tab counts the violated guarantees', async () => {
   const page = await openFirstExample(site.browser, site.url);
   assert.equal(await page.locator('[data-violated]').count(), 0);
   await control(page, 'example').selectOption({ label: 'What if you read your own write?' });

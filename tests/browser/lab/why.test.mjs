@@ -91,8 +91,8 @@ test('a button ends a pause, and a long list of steps unfolds and is replayed', 
   const page = await open(cities('name = "quorum"', `${slowdowns.join(', ')}, { at = "4s", action = "pause", node = "n3" }`));
   await page.getByRole('button', { name: 'Resume Tokyo', exact: true }).click();
   await control(page, 'end-faults').waitFor({ state: 'detached' });
-  await page.locator('.step-marks [title^="Resumed Tokyo"]').click();
-  await page.locator('#why [aria-current]', { hasText: 'Resumed Tokyo' }).waitFor();
+  await page.locator('.step-marks [title^="Tokyo continued"]').click();
+  await page.locator('#why [aria-current]', { hasText: 'Tokyo continued' }).waitFor();
   assert.equal(await page.locator('[data-story-step="9"]').count(), 0);
   await control(page, 'story-unfold').click();
   await page.locator('[data-story-step="9"]').waitFor();

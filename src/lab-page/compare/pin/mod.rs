@@ -1,6 +1,7 @@
 //! The pinned setting's slider below the map.
 
 mod texts;
+pub(crate) mod trend;
 
 use netsplit_lab::compare::pin::Slider;
 

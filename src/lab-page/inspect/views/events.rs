@@ -169,7 +169,7 @@ fn Events(HandleProps { handle }: &HandleProps) -> Html {
 }
 
 fn filters(lab: &Lab, handle: &Handle) -> Html {
-    let (filter, names) = (lab.shown_views().events.filter(), &lab.shown_run().names);
+    let (filter, names) = (lab.shown_views().events.filter(), &lab.shown_run().shown_names);
     let search = handle.enter(|lab, side, text| lab.inspect.views[side].events.search(text));
     let choose = handle.enter(|lab, side, name| {
         lab.inspect.views[side].events.filter_by_endpoint(&lab.workspace.runs[side], &name);
@@ -211,7 +211,7 @@ fn row(lab: &Lab, place: usize, handle: &Handle) -> Option<Html> {
             data-event={id.0.to_string()} data-kind={kind(event.kind)}
             onclick={handle.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Event(id))))} ondblclick={handle.press(move |lab, side| playback::go_to(&mut lab.workspace, side, id))}>
             <span class="happened-at">{ units::playhead(event.at) }</span>
-            <span class="happened-site">{ endpoint.map(|endpoint| lab.shown_run().names.endpoint(endpoint).to_owned()) }</span>
+            <span class="happened-site">{ endpoint.map(|endpoint| lab.shown_run().shown_names.endpoint(endpoint).to_owned()) }</span>
             <span class="happened-words">{ lab.shown_run().describe_event(id) }</span>
         </div>
     })

@@ -73,7 +73,7 @@ fn message(lab: &Lab, message: MessageId) -> Option<Menu> {
         let what = match event.kind {
             EventKind::Sent { from, to, label, .. } => {
                 let kind = describe::message_kind(label, lab.shown_run().session.about());
-                let names = &lab.shown_run().names;
+                let names = &lab.shown_run().shown_names;
                 menu.title = texts::message_from_to(kind, names.endpoint(from), names.endpoint(to));
                 texts::GO_TO_SENDING
             }

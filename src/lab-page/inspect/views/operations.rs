@@ -129,7 +129,7 @@ fn key_action(sign: &str, shift: bool, goes_to: Option<EventId>) -> Option<Act> 
 /// Explains the ticks and how much is left out, or why nothing is shown.
 fn notes(lab: &Lab, left_out: usize) -> String {
     let (verdict, note) = if let Some(viewpoint) = lab.shown_run().viewpoint {
-        ("", texts::sees_no_operations(lab.shown_run().names.node(viewpoint)))
+        ("", texts::sees_no_operations(lab.shown_run().shown_names.node(viewpoint)))
     } else if lab.shown_run().session.cluster().history().operations.is_empty() {
         ("", texts::NO_REQUESTS.to_owned())
     } else {
@@ -216,7 +216,7 @@ fn bar(lab: &Lab, bar: &Bar, handle: &Handle) -> Html {
 
 /// Describes an operation. A query is described by its first operation.
 fn sentence(lab: &Lab, operation: &Operation) -> String {
-    let (history, names) = (lab.shown_run().session.cluster().history(), &lab.shown_run().names);
+    let (history, names) = (lab.shown_run().session.cluster().history(), &lab.shown_run().shown_names);
     let about = lab.shown_run().session.about();
     let query = operation.query.and_then(|query| history.queries.get(query.0 as usize));
     let words = match query {

@@ -45,6 +45,8 @@ pub(crate) struct Tools {
     pub(crate) follow_arrows: View,
     pub(crate) load_controls: View,
     pub(crate) pinned_slider: View,
+    pub(crate) trend_column: View,
+    pub(crate) column_switches: View,
     pub(crate) year_slider: View,
     pub(crate) year_column: View,
     pub(crate) present_key: fn(&Lab, &Keystroke, &KeyboardEvent) -> Option<Act>,

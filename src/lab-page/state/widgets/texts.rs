@@ -8,7 +8,7 @@ texts! {
     BROWSING_HINT = "Press Enter to choose, or Escape to cancel";
     PAGES = "Pages";
     VALIDATION = "Validation";
-    PRESENT = "Present";
+    PRESENT = "Slides";
     THIS_RUN = "This run";
     CLOSE = "Close";
     TRY_AGAIN = "Try again";
@@ -16,6 +16,8 @@ texts! {
     ZOOM_IN_WITH_KEY = "Zoom in (+)";
     ZOOM_OUT_WITH_KEY = "Zoom out (−)";
     and_more(count) = "and {count} more";
+    NEW_CLUSTER = "New cluster";
+    FROM_THE_BOOK = "From the book";
     ALL_EXAMPLES = "All examples…";
     DESIGN_CHALLENGES = "System design challenges…";
     CUSTOM_RUN = "Custom run";

@@ -59,7 +59,7 @@ texts! {
     PRESENT_RUN = "Present this run";
     PRESENT_LIST = "Present the slides (F5)";
     resume_at(place) = "Resume at slide {place}";
-    THE_LIST = "My lessons";
+    THE_LIST = "My slides";
     LINKED_LIST = "This lesson";
     LINKED_LIST_SAYS = "This lesson came from a link. If you edit it, its slides are added to your own lessons.";
     SHOW_MY_LIST = "Show my lessons";

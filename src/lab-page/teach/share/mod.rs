@@ -52,7 +52,15 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
                         <input ref={field} type="text" readonly=true data-control="link" aria-label={texts::LINK} value={card.address.clone()} />
                         { press("copy-link", texts::COPY, copy(handle, &card.address)) }
                     </div>
-                    <p>{ press("copy-picture", texts::COPY_PICTURE_AND_LINK, handle.listen(|handle, _| clipboard::copy_picture(handle))) }</p>
+                    <p>{ press("copy-picture", texts::COPY_PICTURE_AND_LINK, handle.listen(|handle, _| clipboard::copy_picture(handle))) }
+                        if lab.page().has_tools() && lab.assignment().is_none() {
+                            { " " }{ press("send-question", texts::SEND_AS_QUESTION, handle.press(|lab, _| lab.teach.share.send_as_question(&mut lab.workspace, &lab.teach.present))) }
+                        }
+                    </p>
+                    if let Some(address) = &card.question {
+                        <div class="row"><input type="text" readonly=true data-control="question-link" aria-label={texts::QUESTION_LINK} value={address.clone()} /></div>
+                        <p class="small">{ texts::QUESTION_SAYS }</p>
+                    }
                 }
                 <p class="small">{ card.opens.clone() }{ for local_address_warning(&card.address).map(|warning| format!(" {warning}")) }</p>
             </section>

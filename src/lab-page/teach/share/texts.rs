@@ -9,6 +9,9 @@ texts! {
 
     SHARE_THIS_RUN = "Share this run";
     LINK = "Link";
+    SEND_AS_QUESTION = "Send as a question";
+    QUESTION_LINK = "Link for students";
+    QUESTION_SAYS = "This link opens before the outcome, and hides it until the student reveals it.";
     COPY_PICTURE_AND_LINK = "Copy picture and link";
     QR_CODE = "QR code";
     SHOW_FULL_SCREEN = "Show full screen";

@@ -1,12 +1,16 @@
 //! Pins one numeric setting of the design below the map, as a slider that links, embeds and slides carry.
 //!
-//! `setting` finds the setting, and `stops` chooses the slider's values. The first download only remembers the name.
+//! `setting` finds the setting, and `stops` chooses the slider's values. The column shows its [`trend`]. The first
+//! download only remembers the name.
 
 mod setting;
 mod stops;
 #[cfg(test)]
 mod tests;
 mod texts;
+pub mod trend;
+
+use netsplit_sim::collections::sorting::InOrder;
 
 use crate::compare::trade::can_compare;
 use crate::design::setup::change::NewValue;
@@ -31,6 +35,30 @@ pub struct Pin {
     dragged: Option<usize>,
     /// The setting that has the button in Settings.
     candidate: Option<String>,
+    /// The link's own stops, plots and period.
+    options: Suffix,
+    column: Column,
+    trend: Option<Box<trend::Trend>>,
+}
+
+/// The content of the result column while a setting is pinned.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Column {
+    #[default]
+    Trend,
+    Meters,
+    /// The table of two designs, or the meters if there is none.
+    Table,
+}
+
+const COLUMNS: [(Column, &str); 3] =
+    [(Column::Trend, "trend"), (Column::Meters, "meters"), (Column::Table, "table")];
+/// The most values of a link's own stops.
+const MOST_STOPS: usize = 9;
+
+/// A link that doesn't name a column opens on its table, if it has one.
+fn usual_column(view: &Suffix) -> Column {
+    if view.get(suffix::BEFORE).is_some() { Column::Table } else { Column::Trend }
 }
 
 pub struct Slider {
@@ -44,13 +72,50 @@ pub struct Slider {
 
 impl Pin {
     pub(crate) fn open_link(&mut self, view: &Suffix) {
-        *self = Self { name: view.get(suffix::PIN).map(str::to_owned), ..Self::default() };
+        let named = COLUMNS.into_iter().find(|(_, name)| view.get(suffix::COLUMN) == Some(name));
+        *self = Self {
+            name: view.get(suffix::PIN).map(str::to_owned),
+            options: view.only(&[suffix::STOPS, suffix::PLOTS, suffix::OVER]),
+            column: named.map_or(usual_column(view), |(column, _)| column),
+            ..Self::default()
+        };
     }
 
     pub(crate) fn add_to_link(&self, view: &mut Suffix) {
         if let Some(name) = &self.name {
+            if self.column != usual_column(view) {
+                view.add(suffix::COLUMN, &COLUMNS[self.column as usize].1);
+            }
             view.add(suffix::PIN, name);
+            self.options.0.split_terminator('&').for_each(|part| view.add_flag(part));
         }
+    }
+
+    pub fn column(&self) -> Column {
+        self.column
+    }
+
+    pub fn show(&mut self, column: Column) {
+        self.column = column;
+    }
+
+    pub(crate) fn shows_trend(&self, workspace: &Workspace) -> bool {
+        self.column == Column::Trend && self.is_shown(workspace)
+    }
+
+    /// The page has to draw its panels again when this changes.
+    pub(crate) fn look(&self) -> Option<usize> {
+        self.trend.as_ref().map(|trend| trend.missing())
+    }
+
+    pub(crate) fn set_failed(&mut self, has_failed: bool) {
+        self.trend.iter_mut().for_each(|trend| trend.has_failed = has_failed);
+    }
+
+    /// The numbers in one of the link's options.
+    fn numbers(&self, name: &str) -> Vec<f64> {
+        let all = self.options.get(name).unwrap_or_default().split(',').filter_map(|part| part.parse().ok());
+        all.filter(|number: &f64| number.is_finite() && *number >= 0.0).take(MOST_STOPS).collect()
     }
 
     /// A watched key, or a slide that still hides its result, hides the slider without unpinning it.
@@ -105,12 +170,26 @@ impl Pin {
 
     /// The pinned control, its slider's values, and the position of its own value.
     fn stops(&self, run: &Run) -> Option<(Control, Vec<f64>, usize)> {
-        let control = setting::find(run, self.name.as_ref()?)?;
-        let Field::Number { value, least, most, step, reach, .. } = control.field else { return None };
-        let first = self.first.max(least).min(most);
-        let stops = stops::between(least, reach.max(first), step, [first, value]);
+        let Field::Number { value, .. } = setting::find(run, self.name.as_ref()?)?.field else { return None };
+        let (control, stops) = self.stops_with(run, value)?;
         let position = stops.partition_point(|stop| *stop < value);
         Some((control, stops, position))
+    }
+
+    /// The pinned control, and its slider's values with one more.
+    fn stops_with(&self, run: &Run, value: f64) -> Option<(Control, Vec<f64>)> {
+        let control = setting::find(run, self.name.as_ref()?)?;
+        let Field::Number { least, most, step, reach, .. } = control.field else { return None };
+        let [first, value] = [self.first, value].map(|one| one.max(least).min(most));
+        let mut stops = self.numbers(suffix::STOPS);
+        stops.retain(|stop| (least..=most).contains(stop));
+        if stops.len() < 2 {
+            return Some((control, stops::between(least, reach.max(first), step, [first, value])));
+        }
+        stops.push(value);
+        stops.put_in_order_by(f64::total_cmp);
+        stops.dedup();
+        Some((control, stops))
     }
 
     pub fn slider(&self, workspace: &Workspace) -> Option<Slider> {

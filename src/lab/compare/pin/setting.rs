@@ -7,9 +7,9 @@ use crate::design::setup::controls::{AppliesFrom, Control, Field};
 use crate::design::setup::settings::{self, Settings};
 use crate::state::run::Run;
 
-/// These change the requests rather than the design, and so does the mix of operations. The table couldn't compare their values.
-const OF_REQUESTS: [&str; 8] =
-    ["clients", "keys", "seed", "scan_keys", "zipf", "tenants", "exponent", "doubling_ms"];
+/// These change the requests rather than the design, and so does the mix of operations. The number of keys and the
+/// share of writes do too, but the book makes claims about them.
+const OF_REQUESTS: [&str; 7] = ["clients", "seed", "scan_keys", "zipf", "tenants", "exponent", "doubling_ms"];
 
 /// `None` if the run has no such setting, or if the setting is locked or has no slider.
 pub(super) fn find(run: &Run, name: &str) -> Option<Control> {

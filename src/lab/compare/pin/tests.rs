@@ -31,7 +31,7 @@ use crate::state::page::downloads::Needs;
 use crate::state::page::panels::Panel;
 use crate::teach::share::embed::whole_page;
 
-fn pin(lab: &mut Lab, name: &str) {
+pub(super) fn pin(lab: &mut Lab, name: &str) {
     lab.workspace.page.panel = Some(Panel::SETUP);
     lab.compare.pin.touch(&lab.workspace.runs[Side::A], name);
     assert!(lab.compare.pin.is_offered(&lab.workspace, name), "{name}");
@@ -52,7 +52,7 @@ fn release_at(lab: &mut Lab, value: f64) {
     lab.apply(|lab| lab.move_pin(&position.to_string()));
 }
 
-fn slide(lab: &mut Lab, value: f64) {
+pub(super) fn slide(lab: &mut Lab, value: f64) {
     release_at(lab, value);
     try_remedies(lab);
 }
@@ -76,11 +76,11 @@ fn headings(lab: &Lab) -> [String; 2] {
     table.designs.map(|heading| heading.replace('\u{a0}', " "))
 }
 
-fn hash(lab: &Lab) -> String {
+pub(super) fn hash(lab: &Lab) -> String {
     lab.workspace.address().expect("it fits").strip_prefix(BASE).expect("it is the lab's").to_owned()
 }
 
-fn open(hash: &str) -> Lab {
+pub(super) fn open(hash: &str) -> Lab {
     let mut lab = page(hash);
     try_remedies(&mut lab);
     lab
@@ -290,7 +290,7 @@ fn every_slider_sets_its_own_value_as_settings_does() {
 #[test]
 fn only_settings_of_the_design_can_be_pinned() {
     let mut lab = first_screen(0);
-    for name in ["seed", "keys", "clients", "per_second", "mix_read", "base_ms", "home", "unknown"] {
+    for name in ["seed", "clients", "per_second", "mix_read", "base_ms", "home", "unknown"] {
         assert!(setting::find(lab.run(Side::A), name).is_none(), "{name}");
     }
     for (name, value) in [("nodes", 5.0), ("service_ms", 4.0), ("timeout_ms", 200.0), ("acks", 1.0)] {
@@ -409,7 +409,11 @@ fn every_slider_scene_opens_a_verified_run_with_its_setting() {
             lab.tick(0.0, &mut || true);
             let notices: Vec<_> = lab.workspace.out.notices().iter().map(|one| &one.text).collect();
             assert!(notices.is_empty(), "{slug}: {notices:?}");
-            assert_eq!(pinned(&lab).as_deref(), view.strip_prefix("?pin="), "{slug}");
+            assert_eq!(
+                pinned(&lab).as_deref(),
+                view.strip_prefix("?pin=").and_then(|rest| rest.split('&').next()),
+                "{slug}"
+            );
             assert!(view != "?load" || lab.workspace.shows_load(), "{slug}");
             if pinned(&lab).is_some() && !views.contains(&(slug.clone(), view.clone())) {
                 let (_, stops, own) = lab.compare.pin.stops(lab.run(Side::A)).expect(&slug);
@@ -437,5 +441,8 @@ fn every_slider_scene_opens_a_verified_run_with_its_setting() {
             assert!(player.press(next.expect(&slug)), "{slug}");
         }
     }
-    assert!(views.contains(&("bus".to_owned(), "?pin=batch".to_owned())) && views.len() >= 6, "{views:?}");
+    assert!(
+        views.iter().any(|(slug, view)| slug == "bus" && view.starts_with("?pin=batch")) && views.len() >= 6,
+        "{views:?}"
+    );
 }

@@ -18,6 +18,7 @@ pub(super) enum Measure {
     WriteTime,
     ReadTime,
     VisibleTime,
+    ShardsPerScan,
     Nodes,
     Replicas,
     Durability,
@@ -39,6 +40,10 @@ pub(super) struct Pair<'a> {
 
 fn lower_is_better<T: PartialOrd>([old, new]: [T; 2], is_real: bool) -> Option<Effect> {
     (is_real && old != new).then(|| if new < old { Effect::Gain } else { Effect::Price })
+}
+
+pub(super) fn tenths(value: f64) -> String {
+    units::tick(libm::round(10.0 * value) / 10.0)
 }
 
 impl<'a> Pair<'a> {
@@ -82,6 +87,7 @@ impl<'a> Pair<'a> {
                     && !self.is_shown(Measure::Failed)
                     && self.times(measure).is_some()
             }
+            Measure::ShardsPerScan => self.shards_per_scan().is_some(),
             Measure::Lost => self.has_incident() || self.totals(Totals::lost) != [0; 2],
             Measure::Nodes => {
                 self.before.nodes != self.after.nodes || self.before.replicas != self.after.replicas
@@ -99,6 +105,10 @@ impl<'a> Pair<'a> {
             _ => outcome.visible_ms,
         });
         Some([old?, new?])
+    }
+
+    fn shards_per_scan(self) -> Option<[f64; 2]> {
+        Some([self.before.costs.shards_per_scan?, self.after.costs.shards_per_scan?])
     }
 
     pub(super) fn times_differ(self, times: [f64; 2]) -> bool {
@@ -161,6 +171,10 @@ impl<'a> Pair<'a> {
                 let times = self.times(measure)?;
                 lower_is_better(times, self.times_differ(times))
             }
+            Measure::ShardsPerScan => {
+                let shards = self.shards_per_scan()?;
+                lower_is_better(shards, Quantity::Amount.differs(shards))
+            }
             Measure::Nodes => lower_is_better(self.both(|outcome| outcome.nodes), true),
             // Fewer replicas survive fewer faults, and more of them take more space.
             Measure::Replicas => (self.before.replicas != self.after.replicas).then_some(Effect::Price),
@@ -175,7 +189,18 @@ impl<'a> Pair<'a> {
     pub(super) fn all(self, effect: Effect) -> Vec<Measure> {
         use Measure::*;
         let [larger, smaller] = self.request_times();
-        let mut all = vec![Lost, Failed, Stale, Throughput, larger, smaller, VisibleTime, Nodes, Replicas];
+        let mut all = vec![
+            Lost,
+            Failed,
+            Stale,
+            Throughput,
+            ShardsPerScan,
+            larger,
+            smaller,
+            VisibleTime,
+            Nodes,
+            Replicas,
+        ];
         // The replicas of an unsharded cluster are its nodes.
         if self.both(|outcome| outcome.nodes == outcome.replicas) == [true; 2]
             && self.after.nodes > self.before.nodes
@@ -245,6 +270,10 @@ impl<'a> Pair<'a> {
             Measure::VisibleTime => {
                 let [old, new] = times();
                 texts::visible_after(new, not, old)
+            }
+            Measure::ShardsPerScan => {
+                let [old, new] = self.shards_per_scan().unwrap_or_default().map(tenths);
+                texts::scan_asks(&new, if new == "1" { texts::SHARD } else { texts::SHARDS }, not, old)
             }
             Measure::Nodes => {
                 texts::needs(units::count(self.after.nodes as u64, texts::NODE), not, self.before.nodes)

@@ -1,6 +1,6 @@
 //! The headline after a change of design, which has the gain and then the price, and the headline after a drag.
 
-use super::difference::{Effect, Measure, Pair};
+use super::difference::{Effect, Measure, Pair, tenths};
 use super::drag::Drag;
 use super::headings::capitalized;
 use super::offer::{self, Goal};
@@ -16,7 +16,6 @@ use crate::state::run::causes::Subject;
 use crate::state::run::side::Side;
 use crate::state::worker::tried::StaleCause;
 use crate::state::workspace::Workspace;
-use crate::units;
 
 impl Trade {
     /// `live` is the headline of the run by itself. A problem that it names always stays.
@@ -163,10 +162,9 @@ fn throughput_change(pair: Pair<'_>) -> Option<String> {
     if !pair.is_shown(Measure::Throughput) {
         None
     } else if pair.shows_growth() && before.throughput > 0.0 {
-        let times = |ratio: f64| units::tick(libm::round(10.0 * ratio) / 10.0);
         Some(texts::scales(
-            times(after.throughput / before.throughput),
-            times(after.nodes as f64 / before.nodes as f64),
+            tenths(after.throughput / before.throughput),
+            tenths(after.nodes as f64 / before.nodes as f64),
         ))
     } else {
         pair.effect(Measure::Throughput).map(|_| sentence(&pair.clause(Measure::Throughput)))

@@ -38,7 +38,7 @@ pub(super) use designs::have_same_conditions;
 use drag::Drag;
 use offer::{Command, Goal, Offer};
 pub(crate) use period::is_steady;
-pub(super) use period::steady as steady_period;
+pub(super) use period::{or_steady as period_of, steady as steady_period};
 pub(super) use remedy::other_modes;
 use search::{Search, Situation};
 use table::Shown;

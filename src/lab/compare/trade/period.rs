@@ -57,6 +57,11 @@ pub(super) fn of(run: &Run) -> Option<Period> {
     }
 }
 
+/// Like [`of`], but a run that has no room for a period gets that of a run without a script.
+pub(crate) fn or_steady(run: &Run) -> Period {
+    of(run).unwrap_or_else(|| steady(run))
+}
+
 /// Like [`of`], but it leaves out the incident.
 pub(super) fn after_change(run: &Run) -> Option<Period> {
     if run.axis_span.is_none() {

@@ -3,7 +3,7 @@
 use netsplit_experiments::trial::{Latency, Period, Totals};
 use netsplit_sim::time::Time;
 
-use super::difference::{Effect, Measure, Pair};
+use super::difference::{Effect, Measure, Pair, tenths};
 use super::{Trade, choice, offer, texts};
 use crate::results::meters::numbers::Tone;
 use crate::state::run::Run;
@@ -63,7 +63,7 @@ impl Trade {
         use Measure::*;
         // The other kind of request has its time in this row's notes.
         let [time, _] = pair.request_times();
-        let measures = [Throughput, Failed, time, VisibleTime, Stale, Lost, Nodes];
+        let measures = [Throughput, Failed, ShardsPerScan, time, VisibleTime, Stale, Lost, Nodes];
         let (period, is_counting) = (offer::describe(pair.after.period), pair.after.is_counting(now));
         Some(Table {
             period: pair.after.period,
@@ -153,6 +153,7 @@ fn title(pair: Pair<'_>, measure: Measure) -> (&'static str, &'static str, Strin
         Measure::WriteTime => ("write-ms", texts::WRITE_TITLE, texts::LATENCY),
         Measure::ReadTime => ("read-ms", texts::READ_TITLE, texts::LATENCY),
         Measure::VisibleTime => ("visible-ms", texts::VISIBLE_TITLE, texts::EVERYWHERE),
+        Measure::ShardsPerScan => ("scan-shards", texts::SHARDS_PER_SCAN_TITLE, texts::MEAN),
         Measure::Stale => ("stale", texts::STALE_TITLE, texts::CONSISTENCY),
         Measure::Lost => ("lost", texts::LOST_TITLE, texts::CONSISTENCY),
         _ => ("nodes", texts::NODES_TITLE, texts::REPLICAS_PER_KEY),
@@ -175,6 +176,10 @@ fn cell(pair: Pair<'_>, measure: Measure, outcome: &Tried, totals: Totals, is_co
         Measure::ReadTime => latency(totals.read_latency, texts::WRITES, totals.write_latency),
         Measure::VisibleTime => {
             time(Latency { ms: outcome.visible_ms.filter(|_| !is_counting), is_partial: false })
+        }
+        Measure::ShardsPerScan => {
+            let value = outcome.costs.shards_per_scan;
+            Cell { value, text: tenths(value.unwrap_or_default()), ..Cell::default() }
         }
         Measure::Stale => match totals.stale {
             Some(stale) => {

@@ -35,6 +35,9 @@ texts! {
     serves(new, not, old) = "throughput is {new}/s{not} {old}";
     take(requests, new, not, old) = "{requests} take {new}\u{a0}ms{not} {old}";
     visible_after(new, not, old) = "a write is visible everywhere after {new}\u{a0}ms{not} {old}";
+    scan_asks(new, shards, not, old) = "a scan asks {new} {shards}{not} {old}";
+    SHARD = "shard";
+    SHARDS = "shards";
     needs(nodes, not, old) = "it takes {nodes}{not} {old}";
     has_replicas(replicas, not, old) = "each key has {replicas}{not} {old}";
     NOT = ", not";
@@ -67,8 +70,8 @@ texts! {
     FRESH = "Reads are fresh.";
     NOTHING_IS_LOST = "No write is lost.";
     NO_GAIN = "No gain in this run.";
-    NO_PRICE = "No price in this run.";
-    NO_CLEAR_PRICE = "No clear price in this run.";
+    NO_PRICE = "No downside in this run.";
+    NO_CLEAR_PRICE = "No clear downside in this run.";
     NO_DIFFERENCE = "No measurable difference.";
     MAY_MATTER = "This change may matter after a fault, or under a higher load.";
     NODES_MAY_MATTER = "More nodes may matter after a fault, or under a higher load.";
@@ -97,6 +100,8 @@ texts! {
     VISIBLE_TITLE = "Time until visible";
     STALE_TITLE = "Stale reads";
     LOST_TITLE = "Lost writes";
+    SHARDS_PER_SCAN_TITLE = "Shards per scan";
+    MEAN = "mean";
     NODES_TITLE = "Nodes";
     AVAILABILITY = "Availability";
     CONSISTENCY = "Consistency";

@@ -15,6 +15,7 @@ use netsplit_experiments::year::{healthy, single_node};
 use netsplit_scenario::{Scenario, link};
 use netsplit_sim::time::Time;
 
+use super::source::Source;
 use super::trade::{self, headings};
 use crate::state::page::effect::Effect;
 use crate::state::page::outbox::Tone;
@@ -54,24 +55,6 @@ struct Columns {
     outcomes: Option<[Tried; 2]>,
     /// `None` until both years are complete.
     candidates: Option<Vec<Candidate>>,
-}
-
-/// The state of the run that the current design was taken from.
-#[derive(Clone, Copy, PartialEq, Eq)]
-struct Source {
-    revision: u64,
-    /// The script's steps up to the playhead.
-    steps: usize,
-}
-
-impl Source {
-    fn of(run: &Run) -> Self {
-        let (script, at) = (&run.session.scenario().script, run.session.seek_target());
-        Self {
-            revision: run.session.changes().revision(),
-            steps: script.partition_point(|step| step.at <= at),
-        }
-    }
 }
 
 /// The design of a scenario that has the run's script.

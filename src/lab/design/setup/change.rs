@@ -9,6 +9,7 @@ use netsplit_experiments::sweep_parameter::{SweepParameter, parameters_of, set_v
 use netsplit_scenario::Scenario;
 
 use super::controls::{Control, Field};
+use super::settings::WRITE_SHARE;
 use super::sharding::PREFIX;
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
@@ -55,6 +56,11 @@ impl NewValue {
     /// `value` is in the control's unit. `None` if the control has no parameter.
     pub(crate) fn of(scenario: &Scenario, control: &Control, value: f64) -> Option<Self> {
         let Field::Number { unit, .. } = control.field else { return None };
+        if control.name == WRITE_SHARE {
+            let parameter =
+                parameters_of(scenario).into_iter().find(|parameter| parameter.id == "read_share")?;
+            return (!value.is_nan()).then_some(Self { parameter, value: 1.0 - value / 100.0 });
+        }
         let ids = [control.name.replace(PREFIX, "split."), format!("client_{}", control.name)];
         // The protocol's parameters come before the clients', as in Settings.
         let parameter = parameters_of(scenario).into_iter().find(|parameter| ids.contains(&parameter.id))?;
@@ -72,8 +78,13 @@ impl NewValue {
 
     /// Another design with this value, if it has the parameter.
     pub(crate) fn in_design(&self, design: &Scenario) -> Scenario {
+        self.in_mode(design, None)
+    }
+
+    /// Like [`Self::in_design`], for a user who has `chosen` a mode.
+    pub(crate) fn in_mode(&self, design: &Scenario, chosen: Option<&'static ReplicationMode>) -> Scenario {
         let mut design = design.clone();
-        _ = set_value_in_mode(&mut design, None, &self.parameter.id, self.value);
+        _ = set_value_in_mode(&mut design, chosen, &self.parameter.id, self.value);
         design
     }
 }

@@ -1,5 +1,7 @@
 //! Opens an example.
 
+use netsplit_scenario::Scenario;
+
 use super::texts;
 use crate::state::examples;
 use crate::state::page::effect::Effect;
@@ -11,6 +13,17 @@ use crate::state::workspace::Workspace;
 pub fn open(workspace: &mut Workspace, number: usize) {
     // Undo and the browser's Back button return to the previous run.
     if load(workspace, number) && workspace.page.route.is_lab() {
+        workspace.push_address();
+    }
+}
+
+/// Starts afresh, with the first screen's cluster and no title.
+pub fn open_new_cluster(workspace: &mut Workspace) {
+    let first = examples::ALL[examples::place_of(examples::WELCOME)].scenario();
+    if workspace.load(Scenario { title: String::new(), note: String::new(), ..first }) {
+        workspace.example = None;
+        workspace.warm_up();
+        workspace.out.announce(texts::NEW_CLUSTER_OPENED);
         workspace.push_address();
     }
 }

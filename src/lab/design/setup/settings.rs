@@ -17,6 +17,21 @@ use crate::state::workspace::editing::Reach;
 
 /// The prefix of a client's control whose name the protocol has too, such as a timeout.
 const OF_CLIENT: &str = "client_";
+pub(crate) const WRITE_SHARE: &str = "write_share";
+/// The settings of clients, links and nodes that few designs need. They are under “More”.
+const RARE: [&str; 11] = [
+    "mix_read",
+    "mix_write",
+    "hedge_ms",
+    "breaker",
+    "breaker_ms",
+    "retry_budget",
+    "duplicate",
+    "reorder",
+    "price",
+    "holds",
+    "shed_ms",
+];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Settings {
@@ -48,6 +63,7 @@ pub fn controls(run: &Run, of: Settings) -> Vec<Control> {
             let (is_sharded, client) = (run.session.is_sharded(), &mut scenario.clients[client.index()]);
             let mut all = list(AppliesFrom::Now, |form| controls::pace(&mut client.pace, form));
             all.extend(list(AppliesFrom::Start, |form| {
+                controls::write_share(&mut client.mix, form);
                 controls::workload(client, &run.names.nodes, is_sharded, form);
             }));
             all.retain_mut(|control| keep_supported_levels(run, control));
@@ -74,9 +90,37 @@ fn keep_supported_levels(run: &Run, control: &mut Control) -> bool {
     of.len() > 1
 }
 
-/// Whether a control of the protocol belongs under “More”.
+/// Whether a control imitates a detail of real systems.
 pub fn is_advanced(run: &Run, control: &Control) -> bool {
     run.session.profile().advanced_parameters.contains(&control.name.trim_end_matches("_ms"))
+}
+
+/// Whether a control belongs under “More”: it is advanced or rare, or it has no effect on the present design.
+pub fn is_folded(run: &Run, control: &Control) -> bool {
+    is_advanced(run, control)
+        || RARE.contains(&control.name.as_str())
+        || unused_switch(run, control).is_some()
+}
+
+/// The title of the parameter that leaves a control of the protocol without effect.
+fn unused_switch(run: &Run, control: &Control) -> Option<&'static str> {
+    let id = control.name.trim_end_matches("_ms");
+    let (_, switch) = run.session.profile().dependent_parameters.iter().find(|(own, _)| *own == id)?;
+    let parameter = run.session.about().parameters.iter().find(|parameter| parameter.id == *switch)?;
+    (run.parameter(NodeId(0), switch) == Some(0)).then_some(parameter.title)
+}
+
+/// A sentence about the other setting that a control needs to have an effect. `all` are the controls of its group.
+pub fn need(run: &Run, control: &Control, all: &[Control]) -> Option<String> {
+    let is = |name: &str, value: f64| {
+        all.iter().any(|one| one.name == name && one.value() == Entry::Number(value))
+    };
+    match control.name.as_str() {
+        "batch" if is("linger_ms", 0.0) => Some(texts::NEEDS_BATCH_DELAY.to_owned()),
+        "linger_ms" if is("batch", 1.0) => Some(texts::NEEDS_BATCH_SIZE.to_owned()),
+        "scan_keys" if is("mix_scan", 0.0) => Some(texts::NEEDS_SCANS.to_owned()),
+        _ => unused_switch(run, control).map(texts::needs_another),
+    }
 }
 
 /// How many of the parameters under “More” differ from their defaults.
@@ -185,6 +229,7 @@ pub(super) fn set_scenario(
         }
         for client in clients {
             let client = &mut new.clients[client.index()];
+            controls::write_share(&mut client.mix, form);
             controls::workload(client, &workspace.runs[side].names.nodes, is_sharded, form);
         }
         controls::cluster(&mut new, form);

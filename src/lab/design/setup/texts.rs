@@ -9,6 +9,11 @@ texts! {
         at the start of the run.";
     no_such_control(name) = "There is no setting called “{name}”.";
     faults_added(steps, from, until) = "Added {steps} between {from} and {until}. One undo removes them all.";
+    NEEDS_BATCH_DELAY = "A batch can fill only with a batch delay above 0.";
+    NEEDS_BATCH_SIZE = "This has an effect only with a batch size above 1.";
+    NEEDS_SCANS = "This has an effect only if the clients send range scans.";
+    needs_another(title) = "This matters mainly with another choice for “{title}”.";
+    NEW_CLUSTER_OPENED = "Opened a new cluster.";
     NEW_NODES_HAVE_NO_FAULTS = "The random faults don’t affect nodes that you add later. Add the faults again, or use “Run a year” to measure availability.";
 
     protocol_changed(protocol) = "Now running {protocol}, on the same cluster with the same faults";

@@ -215,7 +215,18 @@ impl Words<'_> {
             None if !self.values.next_owners.is_empty() => {
                 texts::is_moving(self.run.place_names(&self.values.next_owners))
             }
-            None if has_spread => self.move_since(write).unwrap_or_else(|| texts::HAS_SPREAD.to_owned()),
+            None if has_spread => self.move_since(write).unwrap_or_else(|| {
+                let last = self.run.applied(write, self.run.session.now()).map(|(at, _)| at).max();
+                // The figure is worth giving only if the client got its response first.
+                match last
+                    .filter(|last| Some(*last) > write.returned && self.run.incident().start().is_none())
+                {
+                    Some(last) => {
+                        texts::became_visible(texts::ms(milliseconds(last.since(write.invoked).as_ms())))
+                    }
+                    None => texts::HAS_SPREAD.to_owned(),
+                }
+            }),
             None => String::new(),
         };
         format!("{acknowledged} {rest}")

@@ -22,6 +22,7 @@ texts! {
     but(old) = "But {old}.";
     is_moving(nodes) = "Its shard is still being copied to {nodes}.";
     has_moved(nodes) = "It has since moved with its shard to {nodes}.";
+    became_visible(time) = "Every replica has it now. It became visible everywhere {time} after it was sent.";
     HAS_SPREAD = "Every replica has it now.";
     LATER_WRITES = "The background traffic has written this key since.";
     read_in(client, value, time) = "«{client} read {value} in {time}.»";

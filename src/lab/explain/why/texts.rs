@@ -14,7 +14,7 @@ texts! {
     leader_lacks(leader) = "{leader} has taken over, and doesn’t have these writes. They are discarded when the other nodes resync from it.";
     confirmed_from(name, time) = "{name}’s writes, first acknowledged at {time}";
     at(time, why) = "At {time} {why}.";
-    EARLIER_ONES = "Earlier losses are listed in the Guarantees tab.";
+    EARLIER_ONES = "Earlier losses are listed in the Results tab.";
 
     ONE_ENTRY = "1 entry";
     entries(count) = "{count} entries";

@@ -135,7 +135,7 @@ pub fn compared(runs: [&Run; 2]) -> Chart {
         let of = |points: Vec<&Point>| points.into_iter().map(at).collect::<Vec<_>>();
         places.extend(points.iter().map(|point| {
             let ((x, y), words) =
-                (at(point), format!("{}, {}", names[side], describe_point(point, &runs[side].names)));
+                (at(point), format!("{}, {}", names[side], describe_point(point, &runs[side].shown_names)));
             Place { id: (side as u64) << 32 | u64::from(point.op.0), x: Some(x), y, words, op: None }
         }));
         plot.series.push(Series::new(names[side], Form::DOTS, ink, of(ended)));

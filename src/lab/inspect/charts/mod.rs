@@ -129,7 +129,7 @@ impl Charts {
         let more = more.filter(|_| chart.is_own());
         let step = Span((nice_at_least(to.since(from).0 as f64 / WINDOWS) + 0.5) as u64).max(Span(1));
         let is_sharded = run.session.is_sharded();
-        let names: Vec<&str> = nodes.iter().map(|node| run.names.node(*node)).collect();
+        let names: Vec<&str> = nodes.iter().map(|node| run.shown_names.node(*node)).collect();
         let (title, titles, counts, columns) = plan(chart, &names, is_sharded);
         let metrics = run.session.cached_metrics();
         let outages = match chart {
@@ -224,7 +224,12 @@ impl Charts {
             empty: if chart.is_own() { texts::NEEDS_WORK } else { texts::NOTHING_MEASURED },
             plots,
             height: 138.0,
-            places: windows.iter().enumerate().map(place).chain(places(&operations, &run.names)).collect(),
+            places: windows
+                .iter()
+                .enumerate()
+                .map(place)
+                .chain(places(&operations, &run.shown_names))
+                .collect(),
             notes: formulas
                 .into_iter()
                 .map(|formula| formula.text)

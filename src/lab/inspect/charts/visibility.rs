@@ -26,7 +26,7 @@ fn is_seen(write: &&WriteVisibility) -> bool {
 pub fn strips(run: &Run, lit: &[OpId]) -> Chart {
     let writes = run.session.cached_metrics().writes();
     let latest: Vec<&WriteVisibility> = writes.iter().rev().filter(is_seen).take(STRIPS).collect();
-    let names = &run.names;
+    let names = &run.shown_names;
     let (mut series, mut rows) = (Vec::new(), Vec::new());
     for (row, write) in latest.iter().enumerate() {
         let since = |at: Time| at.since(write.invoked).as_ms();

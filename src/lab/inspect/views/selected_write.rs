@@ -69,7 +69,7 @@ fn written_by(run: &Run, operation: &Operation) -> String {
     };
     texts::asked(
         client,
-        operation.node.map_or("", |node| run.names.node(node)),
+        operation.node.map_or("", |node| run.shown_names.node(node)),
         units::playhead(operation.invoked),
         describe::call(operation.call),
         &ended,

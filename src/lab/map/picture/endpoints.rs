@@ -111,6 +111,7 @@ pub struct ClientMark {
     pub route: String,
     /// Whether it has failed over to another node.
     pub has_moved: bool,
+    pub has_cache: bool,
     /// It is drawn in place of the label, if the map has room for that.
     pub card: Option<ClientValues>,
     /// Without a card, the request that a guided scene is waiting for. Its button takes the place of the label.
@@ -319,6 +320,8 @@ impl<'a> Marks<'a> {
             Some(Trouble::Stale(_)) if map.run.is_guided_with_shops() && map.has_slim_cards() => saw.clone(),
             // The response about the seat is the point of that run.
             Some(Trouble::Stale(_)) if map.run.is_from_scene() && !saw.is_empty() => texts::stale(&saw),
+            // A trend is about how often that happens.
+            Some(Trouble::Stale(_)) if let Some(share) = map.stale_share(client.id) => share,
             Some(trouble) => health::client_label(map.run, client.id, trouble),
             None if self.shows_values => saw.clone(),
             // Among tiles, the route has its own line.
@@ -358,6 +361,7 @@ impl<'a> Marks<'a> {
             area: None,
             route: String::new(),
             has_moved: fallback.is_some(),
+            has_cache: map.run.has_cache(client.id),
             button: values
                 .as_ref()
                 .filter(|_| map.run.is_guided_with_shops())

@@ -229,6 +229,15 @@ impl Map<'_> {
         (worst < Consequence::Stale || is_stale) && !self.hides_results() && !self.state.is_dragging()
     }
 
+    /// Such as `1 in 10 stale`, of a client's recent reads. `None` unless the column has a trend.
+    fn stale_share(&self, client: ClientId) -> Option<String> {
+        let fresh = self.has_trend.then(|| self.run.account.reading.only(&[client]).fresh_reads())??;
+        let one_in = libm::round(1.0 / (1.0 - fresh.value));
+        one_in.is_finite().then(|| {
+            if one_in < 2.0 { texts::MOSTLY_STALE.to_owned() } else { texts::one_in_stale(one_in as u32) }
+        })
+    }
+
     pub(crate) fn link_marks(&self) -> Vec<LinkMark> {
         // In a guided scene the limiting round trip would give away the answer. Values need its room.
         let is_plain =

@@ -267,10 +267,11 @@ fn invitation(workspace: &Workspace) -> Option<Status> {
 pub fn long_note(workspace: &Workspace) -> Option<&str> {
     let run = &workspace.runs[Side::A];
     let is_shown = workspace.page.has_tools() && !workspace.runs.is_comparing() && !run.has_shops();
+    let is_experiment = examples::experiments::of(run.session.scenario()).is_some();
     // An example’s note is about its ordinary picture.
     let is_shown = is_shown && !(run.is_watched && examples::origin(run.session.scenario()).is_some());
-    // An overload takes the headline from the start.
-    let longest = if is_bounded(run.session.scenario()) { 0 } else { SHORT_NOTE };
+    // An overload, a trend or a year takes the headline from the start.
+    let longest = if is_bounded(run.session.scenario()) || is_experiment { 0 } else { SHORT_NOTE };
     Some(note(run)).filter(|note| is_shown && note.chars().count() > longest)
 }
 

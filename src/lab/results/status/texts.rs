@@ -150,7 +150,7 @@ texts! {
     ONE_REPLICA = "One node holds all the data, so every request goes to that node.";
     NODE_ALONE = "One node acknowledges each write, without waiting for the others.";
     PRIMARY_ALONE = "The primary acknowledges writes without waiting for its backups.";
-    NO_RECENT_WRITE = "When a write completes, this line says what it waited for.";
+    NO_RECENT_WRITE = "No write has completed recently.";
 
     // Violations
     read_forged(client) = "«{client} read a forged value»⟦, which a Byzantine node made up⟧.";

@@ -29,6 +29,7 @@ mod earlier_links;
 mod experiments;
 pub(crate) mod faulty_runs;
 mod flaws;
+mod from_the_book;
 mod gestures;
 mod links;
 mod long_runs;

@@ -10,6 +10,7 @@ use netsplit_scenario::model::Step;
 use self::checksum::checksum;
 
 mod checksum;
+pub mod experiments;
 #[cfg(test)]
 mod tests;
 
@@ -72,12 +73,9 @@ impl Example {
     }
 
     fn unpacked(&self) -> &Scenario {
-        self.scenario.get_or_init(|| {
-            let run = plain::read(self.packed).ok().and_then(|tree| field(&tree, "run").cloned());
-            match read::scenario(&Tree::from(run.expect("build.rs writes the plain format"))) {
-                Ok(run) => Scenario { title: self.title.to_owned(), note: self.note.to_owned(), ..run },
-                Err(problems) => panic!("{}.toml: {}", self.id, problems[0]),
-            }
+        self.scenario.get_or_init(|| match read::scenario(&unpack(self.packed)) {
+            Ok(run) => Scenario { title: self.title.to_owned(), note: self.note.to_owned(), ..run },
+            Err(problems) => panic!("{}.toml: {}", self.id, problems[0]),
         })
     }
 
@@ -102,6 +100,11 @@ impl Example {
     pub(crate) fn is_played_in(&self, scenario: &Scenario) -> bool {
         self.unpacked().script.iter().all(|step| scenario.script.contains(step))
     }
+}
+
+fn unpack(packed: &str) -> Tree {
+    let run = plain::read(packed).ok().and_then(|tree| field(&tree, "run").cloned());
+    Tree::from(run.expect("build.rs writes the plain format"))
 }
 
 /// The menu's headings, first [`GROUPS`] and then in the order of their first appearance, each with the indices in [`ALL`] of its examples.

@@ -23,6 +23,8 @@ pub enum Route {
     Homework(String),
     /// A lab example, by its id. The run's own address replaces it.
     Example(String),
+    /// An experiment, by its id. The run's own address replaces it.
+    Experiment(String),
     /// A tool, opened on the lab's run. The run's own address replaces it.
     Open(Tool),
     Evidence,
@@ -126,6 +128,7 @@ impl Route {
             ),
             (Some("open"), Some("homework"), Some(id)) => Self::Homework(id.to_owned()),
             (Some("example"), id, _) => Self::Example(id.unwrap_or_default().to_owned()),
+            (Some("experiment"), id, _) => Self::Experiment(id.unwrap_or_default().to_owned()),
             (Some("open"), Some(name), _) => {
                 Tool::ALL.into_iter().find(|tool| tool.name() == name).map(Self::Open)?
             }
@@ -164,6 +167,7 @@ impl Route {
             }
             Self::Homework(id) => format!("#/open/homework/{id}"),
             Self::Example(id) => format!("#/example/{id}"),
+            Self::Experiment(id) => format!("#/experiment/{id}"),
             Self::Open(tool) => format!("#/open/{}", tool.name()),
             Self::Evidence => "#/evidence".to_owned(),
             Self::History => "#/history".to_owned(),
@@ -238,6 +242,7 @@ mod tests {
             Route::Present("1.abc~Two words~1.de".to_owned(), 0, Audience::Class),
             Route::Present("1.abc~A~B,1.de~C~D".to_owned(), 1, Audience::Student),
             Route::Example("two-shops".to_owned()),
+            Route::Experiment("nines".to_owned()),
             Route::Assignment("level.shop".to_owned(), Some("3.abc".to_owned())),
             Route::Homework("shop".to_owned()),
             Route::Evidence,

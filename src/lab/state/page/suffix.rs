@@ -28,6 +28,12 @@ pub(crate) const BEFORE: &str = "before";
 pub(crate) const PERIOD: &str = "period";
 /// The name of the setting that is pinned below the map.
 pub(crate) const PIN: &str = "pin";
+/// The values of its slider, the plots of its trend, and the trend's period in milliseconds.
+pub(crate) const STOPS: &str = "stops";
+pub(crate) const PLOTS: &str = "plots";
+pub(crate) const OVER: &str = "over";
+/// Whether the column shows its trend, the meters or the table.
+pub(crate) const COLUMN: &str = "column";
 /// The year is open, and each node is up this percentage of the time.
 pub(crate) const YEAR: &str = "year";
 /// The code of the design that the year compares the run with. Without it, that is one node.

@@ -68,6 +68,10 @@ pub struct Run {
     pub session: Session,
     pub frame: Frame,
     pub names: Names,
+    /// For the panels. As on the map, a node that is alone at its site has the site's name.
+    pub shown_names: Names,
+    /// The number of steps that had been played when those were chosen.
+    named_after: Option<usize>,
     /// See [`Self::placed`]. `None` while everything is at the site where it started.
     relocated: Option<Scenario>,
     /// See [`Self::is_present`].
@@ -131,6 +135,8 @@ impl Run {
     pub(crate) fn of(session: Session) -> Self {
         Self {
             names: Names::of(session.scenario()),
+            shown_names: Names::of(session.scenario()),
+            named_after: None,
             frame: Frame { all_links: draws_all_links(session.scenario()), ..Frame::default() },
             axis_span: time_scale::axis_span(session.scenario()),
             quiet_key: session.scenario().quiet_key(),
@@ -179,6 +185,11 @@ impl Run {
         self.session.frame(&mut self.frame);
         self.update_presence();
         self.project_sites();
+        let steps =
+            Some(self.session.scenario().script.partition_point(|step| step.at <= self.session.now()));
+        if std::mem::replace(&mut self.named_after, steps) != steps {
+            self.shown_names = self.map_names();
+        }
         if let Some(code) = SHARDING.get() {
             (code.update_shards)(self);
         }
@@ -233,6 +244,7 @@ impl Run {
         self.load_view.forget_measurements();
         self.axis_span = time_scale::axis_span(self.session.scenario());
         self.names = Names::of(self.session.scenario());
+        (self.shown_names, self.named_after) = (self.names.clone(), None);
         (self.moves, self.pointed_write, self.pointed) = (Moves::default(), None, self.pointed.selection());
         // Events, operations and messages have different numbers now.
         self.selected = self.selected.filter(|selected| match selected {

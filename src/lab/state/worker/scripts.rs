@@ -83,7 +83,7 @@ impl Task {
             // The modes replace the script, and a scripted run gets no table of two designs.
             Self::Try { requester, jobs } => {
                 let checked = match requester {
-                    Requester::Trade | Requester::AllModes => 0,
+                    Requester::Trade | Requester::Trend | Requester::AllModes => 0,
                     // Its jobs share one link.
                     Requester::Sweep => 1,
                     Requester::Year => jobs.len(),

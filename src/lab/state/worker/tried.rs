@@ -23,6 +23,7 @@ use crate::state::run::{Accuracy, Run};
 pub enum Requester {
     #[default]
     Trade,
+    Trend,
     Year,
     AllModes,
     Sweep,

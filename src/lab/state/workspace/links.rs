@@ -66,6 +66,7 @@ impl Workspace {
             | Route::Assignment(..)
             | Route::Present(..)
             | Route::Example(_)
+            | Route::Experiment(_)
             | Route::Open(_)
             | Route::Homework(_) => {}
         }

@@ -20,7 +20,8 @@ pub(crate) const BATCH: usize = 16;
 /// For each requester, so that a sweep doesn't evict a table. It is enough for every mode in several periods.
 const REMEMBERED: usize = 100;
 
-const REQUESTERS: [Requester; 4] = [Requester::Trade, Requester::Year, Requester::AllModes, Requester::Sweep];
+const REQUESTERS: [Requester; 5] =
+    [Requester::Trade, Requester::Trend, Requester::Year, Requester::AllModes, Requester::Sweep];
 
 /// It leaves out the texts, so that two scenarios with the same run have the same link.
 pub(crate) fn link_of(mut scenario: Scenario) -> Result<String, String> {

@@ -1,7 +1,7 @@
 //! Links for students. They open a slide at its question, with the answer hidden.
 
 use super::list::{self, Slide};
-use super::{Present, texts};
+use super::{Present, staging, texts};
 use crate::state::page::outbox::Tone;
 use crate::state::page::route::{Audience, Route};
 use crate::state::workspace::Workspace;
@@ -37,6 +37,13 @@ impl Present {
             Ok(slide) => self.shared = link(workspace, &[Slide { question: self.question.clone(), ..slide }]),
             Err(problem) => workspace.out.notify(Tone::Bad, texts::cant_be_shared(problem)),
         }
+    }
+
+    /// The link of the open run as a slide, which isn't added to the list.
+    pub(crate) fn question_link(&self, workspace: &Workspace) -> Result<String, String> {
+        let slide = list::of_route(&workspace.own_route()?, &workspace.page.view)?;
+        let slide = Slide { question: self.question.clone(), ..staging::staged(slide, workspace) };
+        Ok(link(workspace, &[slide]).map(|link| link.address).unwrap_or_default())
     }
 
     pub fn close_sharing(&mut self) {

@@ -9,7 +9,9 @@ use crate::state::page::Page;
 use crate::state::page::downloads::Needs;
 use crate::state::page::panels::Panel;
 use crate::state::page::route::{Embedded, Route};
-use crate::state::page::suffix::{BEFORE, FULL, PERIOD, PIN, PREVIOUS, REQUEST, STEP, YEAR};
+use crate::state::page::suffix::{
+    BEFORE, COLUMN, FULL, OVER, PERIOD, PIN, PLOTS, PREVIOUS, REQUEST, STEP, STOPS, YEAR,
+};
 use crate::state::run::Run;
 use crate::state::workspace::Workspace;
 
@@ -107,7 +109,7 @@ pub fn whole_page(workspace: &Workspace) -> Option<String> {
     };
     // The lab opens with the embed's table of two designs, its pinned setting and its year.
     let suffix = if page.route.is_embed() {
-        page.view.only(&[BEFORE, PERIOD, PIN, YEAR, PREVIOUS]).after("")
+        page.view.only(&[BEFORE, PERIOD, COLUMN, PIN, STOPS, PLOTS, OVER, YEAR, PREVIOUS]).after("")
     } else {
         String::new()
     };

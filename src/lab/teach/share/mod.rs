@@ -21,6 +21,7 @@ use crate::state::page::suffix::Suffix;
 use crate::state::run::Run;
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
+use crate::teach::present::Present;
 use crate::units;
 use embed::Embed;
 use qr_code::Code;
@@ -37,6 +38,8 @@ pub struct Card {
     pub run: Option<String>,
     pub embed: Embed,
     pub locks: Locks,
+    /// The link that opens the run at its question, once the user has asked for it.
+    pub question: Option<String>,
 }
 
 impl Card {
@@ -52,6 +55,7 @@ impl Card {
             run: None,
             embed: Embed::of_open_view(page),
             locks,
+            question: None,
         };
         let route = match route {
             Ok(route) => route,
@@ -163,6 +167,18 @@ impl Share {
         }
         self.card = Some(card);
         self.source = Some(Source::of(workspace));
+    }
+
+    /// Copies the link for students, which hides the result until they reveal it.
+    pub fn send_as_question(&mut self, workspace: &mut Workspace, present: &Present) {
+        match (present.question_link(workspace), &mut self.card) {
+            (Ok(address), Some(card)) => {
+                workspace.out.push(Effect::Copy(address.clone()));
+                card.question = Some(address);
+            }
+            (Err(problem), _) => workspace.out.notify(Tone::Bad, texts::no_link(&problem)),
+            (_, None) => {}
+        }
     }
 
     pub(crate) fn open_after_replay(&mut self, opens: bool) {

@@ -369,7 +369,8 @@ impl Performer for SliderPlayer {
             "" => String::new(),
             // The load isn't a part of the design, and has a slider of its own.
             "load" => "?load".to_owned(),
-            setting => format!("?pin={setting}"),
+            setting if self.round().trend.is_empty() => format!("?pin={setting}"),
+            setting => format!("?pin={setting}&{}", self.round().trend),
         }
     }
 }

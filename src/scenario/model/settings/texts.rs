@@ -63,7 +63,7 @@ texts! {
     SPARE_HELP = "Whether the node is in the cluster from the start, or on standby until it joins.";
     INSIDE = "in the cluster";
     STANDING_BY = "on standby";
-    PRICE = "Price";
+    PRICE = "Cost of a node";
     PRICE_HELP = "What the node costs per hour, in any currency. It is used to compute the cost of an operation.";
     HOLDS = "Key capacity";
     HOLDS_HELP = "The maximum number of keys on the node. When it is full, writes of new keys are refused. 0 means no limit.";
@@ -96,7 +96,7 @@ texts! {
     JOB = "job: requests, then computation";
     THINK = "Think time";
     THINK_HELP = "How long the client waits after a response before it sends the next request.";
-    RATE = "Rate";
+    RATE = "Rate per client";
     RATE_HELP = "Operations per second on average, at random intervals.";
     ACCESSES = "Operations per round";
     ACCESSES_HELP = "How many operations the client runs in a row before it pauses to compute.";
@@ -140,9 +140,9 @@ texts! {
 
 // The mix of operations. Each help text says how its weight counts.
 texts! {
-    READS = "Reads";
+    READS = "Weight of reads";
     READS_HELP = "The relative weight of reads.";
-    WRITES = "Writes";
+    WRITES = "Weight of writes";
     WRITES_HELP = "The relative weight of writes.";
     CAS = "Compare-and-set";
     CAS_HELP = "The relative weight of compare-and-set: a write that takes effect only if the value hasn’t changed since the client last saw it.";

@@ -26,7 +26,7 @@ pub(super) fn faults(lab: &Lab, handle: &Handle) -> Html {
         }
     };
     let kinds: Html = Fault::ALL.iter().filter(|fault| **fault != Fault::Retry).map(kind).collect();
-    let row = |control| row(lab, control, handle);
+    let row = |control| row(lab, control, None, handle);
     html! {
         <details class="group plan">
             <summary>{ texts::RANDOM_FAULTS }</summary>

@@ -29,8 +29,7 @@ fn SettingsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
     let at_start = lab.shown_run().session.now() == Time::ZERO;
     let is_scripted = lab.shown_run().is_scripted();
-    let row = |control: Control| row(lab, control, handle);
-    let rows = |of| settings::controls(lab.shown_run(), of).into_iter().map(row).collect::<Html>();
+    let rows = |of| group(lab, settings::controls(lab.shown_run(), of), None, handle);
     let locked = |lock| lab.shown_run().is_locked(lock);
     let forbidden = |part| lab.page().forbids(part);
     let rule = |part| html! { if forbidden(part) { <p class="small locked-why">{ texts::NOT_IN_THIS_ASSIGNMENT }</p> } };
@@ -136,21 +135,28 @@ fn description(lab: &Lab) -> Html {
 
 fn protocol_parameters(lab: &Lab, handle: &Handle) -> Html {
     let run = lab.shown_run();
-    let (mut basic, mut advanced) = (Vec::new(), Vec::new());
-    for control in settings::controls(run, Settings::Protocol) {
-        let rows = if settings::is_advanced(run, &control) { &mut advanced } else { &mut basic };
-        rows.push(row(lab, control, handle));
+    let rows =
+        group(lab, settings::controls(run, Settings::Protocol), Some(settings::advanced_in_use(run)), handle);
+    html! { <div class="parameters">{ rows }</div> }
+}
+
+/// The controls that affect the present design, and then the others under “More”. The protocol's group counts those `in_use`.
+fn group(lab: &Lab, all: Vec<Control>, in_use: Option<usize>, handle: &Handle) -> Html {
+    let (run, mut shown, mut folded) = (lab.shown_run(), Vec::new(), Vec::new());
+    for control in &all {
+        let rows = if settings::is_folded(run, control) { &mut folded } else { &mut shown };
+        rows.push(row(lab, control.clone(), settings::need(run, control, &all), handle));
     }
     html! {
-        <div class="parameters">
-            { for basic }
-            if !advanced.is_empty() {
+        <>
+            <>{ for shown }</>
+            if !folded.is_empty() {
                 <details class="group">
-                    <summary data-control="more-parameters">{ texts::more_parameters(settings::advanced_in_use(run)) }</summary>
-                    { for advanced }
+                    <summary data-control={in_use.map(|_| "more-parameters")}>{ texts::more_parameters(in_use.unwrap_or(0)) }</summary>
+                    { for folded }
                 </details>
             }
-        </div>
+        </>
     }
 }
 
@@ -168,7 +174,7 @@ fn permitted_only(lab: &Lab, handle: &Handle) -> Html {
         .filter(|(permission, _)| permits(*permission))
         .flat_map(|(_, of)| settings::controls(run, of))
         .filter(|control| !settings::is_advanced(run, control));
-    let rows: Vec<Html> = controls.map(|control| row(lab, control, handle)).collect();
+    let rows: Vec<Html> = controls.map(|control| row(lab, control, None, handle)).collect();
     html! {
         <div class="controls explained level-settings">
             if permits(Permission::Retries) { { workload(lab, handle) } } else if rows.is_empty() { <p>{ texts::NO_SETTINGS_IN_LEVEL }</p> }
@@ -178,14 +184,14 @@ fn permitted_only(lab: &Lab, handle: &Handle) -> Html {
 }
 
 /// While its slider is dragged, it shows the slider's value.
-fn row(lab: &Lab, mut control: Control, handle: &Handle) -> Html {
+fn row(lab: &Lab, mut control: Control, need: Option<String>, handle: &Handle) -> Html {
     if let (Some(Entry::Number(draft)), Field::Number { value, .. }) =
         (lab.design.setup.draft(lab.shown_side(), &control.name), &mut control.field)
     {
         *value = *draft;
     }
     let button = pin::button(lab, &control.name, handle);
-    row::settings_row(control, lab.shown_run().session.now() != Time::ZERO, button, handle)
+    row::settings_row(control, lab.shown_run().session.now() != Time::ZERO, button, need, handle)
 }
 
 fn why(lab: &Lab, lock: Lock) -> Html {
@@ -217,10 +223,10 @@ fn workload(lab: &Lab, handle: &Handle) -> Html {
         all.map(|control| control.title.to_lowercase()).collect::<Vec<_>>().join(", ")
     };
     let asked = names(&mut refused.iter().filter(|control| control.value() != Entry::Number(0.0)));
-    let row = |control| row(lab, control, handle);
+    let row = |control| row(lab, control, None, handle);
     html! {
         <>
-            { for kept.into_iter().map(row) }
+            if is_retries_only { { for kept.into_iter().map(row) } } else { { group(lab, kept, None, handle) } }
             if !refused.is_empty() {
                 <details class="refused">
                     <summary>{ texts::refused(names(&mut refused.iter())) }</summary>

@@ -22,11 +22,17 @@ pub(crate) fn menu_row(control: Control, target: Target, handle: &Handle) -> Htm
             handle.act(move |lab, side| lab.enter_in_menu(side, target, &name, &entry));
         }
     });
-    row(control, Some(target), false, Html::default(), entered)
+    row(control, Some(target), false, Html::default(), None, entered)
 }
 
-/// The button goes beside a number's field.
-pub(super) fn settings_row(control: Control, says_replay: bool, button: Html, handle: &Handle) -> Html {
+/// The button goes beside a number's field. `need` names another setting that this one depends on.
+pub(super) fn settings_row(
+    control: Control,
+    says_replay: bool,
+    button: Html,
+    need: Option<String>,
+    handle: &Handle,
+) -> Html {
     let name = control.name.clone();
     // Both runs of a comparison need the same seed, or chance could explain every difference.
     let handle = handle.to(if name == "seed" { To::Each } else { To::Chosen });
@@ -34,7 +40,7 @@ pub(super) fn settings_row(control: Control, says_replay: bool, button: Html, ha
         let name = name.clone();
         handle.act(move |lab, side| lab.enter_setting(side, &name, &entry, done));
     });
-    row(control, None, says_replay, button, entered)
+    row(control, None, says_replay, button, need, entered)
 }
 
 /// `of` is a node or a link, or `None` for the whole run. `entered` also gets whether a drag has ended.
@@ -43,6 +49,7 @@ fn row(
     of: Option<Target>,
     says_replay: bool,
     button: Html,
+    need: Option<String>,
     entered: Callback<(Entry, bool)>,
 ) -> Html {
     let Control { name, title, help, field, takes } = &control;
@@ -98,6 +105,7 @@ fn row(
                     }
                 }
             } }
+            if let Some(need) = need { <p class="need">{ need }</p> }
             <p class="help" id={help_id}>{ help.clone() }</p>
         </div>
     }

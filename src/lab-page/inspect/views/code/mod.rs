@@ -70,7 +70,8 @@ fn Code(HandleProps { handle }: &HandleProps) -> Html {
     };
 
     let handled = shown.and_then(|(id, _, ran)| trace.get(ran.map_or(id, |ran| ran.handled).index()));
-    let node = handled.and_then(|event| handler(event.kind)).map(|node| lab.shown_run().names.node(node));
+    let node =
+        handled.and_then(|event| handler(event.kind)).map(|node| lab.shown_run().shown_names.node(node));
     html! {
         <div class="code" id="code-view" tabindex="-1" data-event={shown.map(|(id, ..)| id.0.to_string())}>
             <header class="code-head">

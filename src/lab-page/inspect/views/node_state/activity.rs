@@ -23,7 +23,7 @@ pub(super) fn messages(lab: &Lab, of: Option<NodeId>, handle: &Handle) -> Html {
                 <button type="button" id={(copy == 0).then(|| element_id(target))} data-message={flight.message.0.to_string()}
                     data-held={flight.held.is_some().to_string()} aria-haspopup="dialog"
                     onclick={handle.press(move |lab, side| lab.maps[side].open_menu(&mut lab.workspace, target))}>
-                    <span><b>{ lab.shown_run().describe_message(flight, &lab.shown_run().names) }</b><i>{
+                    <span><b>{ lab.shown_run().describe_message(flight, &lab.shown_run().shown_names) }</b><i>{
                         if carried.is_empty() { arrival } else { format!("{carried} · {arrival}") }
                     }</i></span>
                 </button>
@@ -61,7 +61,7 @@ pub(super) fn events(lab: &Lab, of: Option<NodeId>, handle: &Handle) -> Html {
             if latest.is_empty() { <p class="nothing">{ texts::NO_RECENT_EVENTS }</p> }
             <ol class="recent" data-happened={latest.len().to_string()}>
                 { for latest.iter().map(|(id, event)| {
-                    let words = describe::event(*id, cluster, lab.shown_run().session.about(), &lab.shown_run().names);
+                    let words = describe::event(*id, cluster, lab.shown_run().session.about(), &lab.shown_run().shown_names);
                     html! { <li>{ moment(event.at, words, handle) }</li> }
                 }) }
             </ol>

@@ -21,7 +21,7 @@ pub(super) fn node(lab: &Lab, node: &NodeFrame, window: Option<&Table>, handle: 
     html! {
         <>
             <section>
-                <h3>{ format!("{}: {}", run.names.node(node.id), describe_state(node)) }</h3>
+                <h3>{ format!("{}: {}", run.shown_names.node(node.id), describe_state(node)) }</h3>
                 if node.status == Status::Down { <p class="small">{ texts::DISK_OF_DOWN }</p> }
                 <dl class="fields">{ for fields.map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl>
             </section>

@@ -69,11 +69,11 @@ fn NodeState(HandleProps { handle }: &HandleProps) -> Html {
             { for pages::of_logs(lab, &overview, handle) }
             { for more.map(|more| html! { <p class="small">{ more }</p> }) }
             if let Some(why) = run.frame.leaderless.filter(|_| run.viewpoint.is_none()) {
-                <p class="leaderless">{ describe::leaderless(why, &run.names) }</p>
+                <p class="leaderless">{ describe::leaderless(why, &run.shown_names) }</p>
             }
             { details::selected_write(lab) }
             <p class="state-legend">{ table::legend(run, &overview) }</p>
-            { all_or_one(["inside-of", "inside-of", texts::DETAILS, texts::WHOLE_CLUSTER], &run.names.nodes, chosen.map(|node| node.0), choose) }
+            { all_or_one(["inside-of", "inside-of", texts::DETAILS, texts::WHOLE_CLUSTER], &run.shown_names.nodes, chosen.map(|node| node.0), choose) }
             <div class="state-details">
                 { for node.map(|node| details::node(lab, node, overview.log.as_ref(), handle)) }
                 <Inspector handle={handle.clone()} />

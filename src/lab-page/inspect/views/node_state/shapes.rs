@@ -15,24 +15,24 @@ const PIPS: u32 = 5;
 
 pub(super) fn fact(run: &Run, fact: &Fact) -> Html {
     let counter = |counter: &Counter| {
-        let node = format!("{}{}:", run.names.node(counter.node), "′".repeat(counter.life));
+        let node = format!("{}{}:", run.shown_names.node(counter.node), "′".repeat(counter.life));
         html! { <span translate="no" class="counter">{ node }<b>{ counter.count.to_string() }</b></span> }
     };
     let reply = |(node, has_replied): &(NodeId, bool)| {
         html! {
-            <span class={classes!("reply", has_replied.then_some("has"))}>{ run.names.node(*node).to_owned() }
+            <span class={classes!("reply", has_replied.then_some("has"))}>{ run.shown_names.node(*node).to_owned() }
                 if *has_replied { { " ✓" } } else { <span class="unseen">{ texts::REPLY_MISSING }</span> }</span>
         }
     };
     let shape = match &fact.shape {
         Shape::None => Html::default(),
-        Shape::Node(node) => run.names.node(*node).to_owned().into(),
+        Shape::Node(node) => run.shown_names.node(*node).to_owned().into(),
         Shape::Lock(_) => icon(Icon::LOCK),
         Shape::Counters(counters) => first(counters, MOST, counter),
         Shape::Replies(replies) => first(replies, MOST, reply),
         Shape::Tally(has, needs) => tally(*has, *needs),
         Shape::Token(token) => html! { <>{ token.to_string() }{ " " }{ icon(Icon::LOCK) }</> },
-        other => describe::facts::shape(other, &run.names).into(),
+        other => describe::facts::shape(other, &run.shown_names).into(),
     };
     html! {
         <span class={classes!("fact", matches!(fact.shape, Shape::Lock(_)).then_some("lock"))}>

@@ -108,7 +108,7 @@ fn election(run: &Run, Election { timer, voted_for, votes }: Election, has_colou
     html! {
         <>
             <td class="vote">
-                if let Some(node) = voted_for { <b class={has_colours.then(|| hue(node.0))}>{ run.names.node(node).to_owned() }</b> }
+                if let Some(node) = voted_for { <b class={has_colours.then(|| hue(node.0))}>{ run.shown_names.node(node).to_owned() }</b> }
                 { for votes.map(|(has, needs)| tally(has, needs)) }
             </td>
             <td class="timer">

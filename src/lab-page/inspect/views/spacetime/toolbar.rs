@@ -89,9 +89,9 @@ fn filters(lab: &Lab, handle: &Handle) -> Html {
             handle.on(move |lab, side, _| lab.inspect.views[side].spacetime.filter.toggle_kind(kind));
         check(format!("kind-{label}"), kind, filter.shows_kind(kind), toggle)
     });
-    let lanes = run.names.endpoints().into_iter().map(|lane| {
+    let lanes = run.shown_names.endpoints().into_iter().map(|lane| {
         let (name, toggle) = (
-            run.names.endpoint(lane),
+            run.shown_names.endpoint(lane),
             handle.on(move |lab, side, _| lab.inspect.views[side].spacetime.filter.toggle_lane(lane)),
         );
         check(format!("lane-{name}"), name, filter.shows_lane(lane), toggle)

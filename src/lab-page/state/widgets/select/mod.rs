@@ -13,6 +13,10 @@ use crate::state::widgets::prelude::*;
 const PAGES: [(&str, &str); 2] =
     [("examples/", texts::ALL_EXAMPLES), ("challenges/", texts::DESIGN_CHALLENGES)];
 
+const NEW_CLUSTER: &str = "new";
+/// The id follows.
+const EXPERIMENT: &str = "experiment/";
+
 /// An entry of a list: its value, its text, and whether it comes before “More”.
 pub(crate) type Choice = (String, String, bool);
 
@@ -68,6 +72,7 @@ pub(crate) fn example_menu(lab: &Lab, handle: &Handle) -> Html {
     let listed = lab.workspace.example().filter(|number| examples::ALL[*number].is_listed());
     let chosen = listed.map(|number| number.to_string()).unwrap_or_default();
     let previous = chosen.clone();
+    let (for_new, for_experiment) = (handle.to(To::A), handle.to(To::A).needing(Needs::EVERYTHING));
     let choose = move |event: Event| {
         // A `<select>` isn't an `<input>`, but its value is read the same way.
         let menu = event.target_unchecked_into::<web_sys::HtmlInputElement>();
@@ -75,6 +80,12 @@ pub(crate) fn example_menu(lab: &Lab, handle: &Handle) -> Html {
             // The Back button may restore this page as it is now.
             menu.set_value(&previous);
             platform::open_page(path);
+        } else if menu.value() == NEW_CLUSTER {
+            menu.set_value(&previous);
+            for_new.act(|lab, _| setup::examples::open_new_cluster(&mut lab.workspace));
+        } else if let Some(id) = menu.value().strip_prefix(EXPERIMENT).map(str::to_owned) {
+            menu.set_value(&previous);
+            for_experiment.act(move |lab, _| lab.go_to_experiment(&id));
         } else {
             open.emit(event);
         }
@@ -88,8 +99,12 @@ pub(crate) fn example_menu(lab: &Lab, handle: &Handle) -> Html {
     });
     html! {
         <select id="example" class="example" data-control="example" onchange={choose}>
+            <option value={NEW_CLUSTER}>{ texts::NEW_CLUSTER }</option>
             { for PAGES.map(|(path, title)| html! { <option value={path}>{ title }</option> }) }
             { options(own, &chosen) }
+            <optgroup label={texts::FROM_THE_BOOK}>
+                { options(examples::experiments::ALL.iter().map(|one| (format!("{EXPERIMENT}{}", one.id), one.question)), &chosen) }
+            </optgroup>
             { groups.collect::<Html>() }
         </select>
     }

@@ -126,7 +126,7 @@ fn larger_batches_let_an_overloaded_disk_keep_up() {
     assert!((old - 400.0).abs() < 20.0 && (new - 1_000.0).abs() < 100.0, "{old} and {new}");
     let headline = headline(&mut lab);
     assert!(
-        headline.starts_with("Throughput is ") && headline.contains("No price in this run."),
+        headline.starts_with("Throughput is ") && headline.contains("No downside in this run."),
         "{headline}"
     );
     assert_eq!(rows(&lab), "throughput write-ms (stale)");
@@ -238,7 +238,7 @@ fn a_rise_that_may_be_chance_is_no_clear_price() {
     set(&mut lab, "cache_ms", 400.0);
     let [old, new] = row(&lab, "stale");
     assert!(new > old && rows(&lab).contains("(stale)"), "{old} and {new}: {}", rows(&lab));
-    assert!(headline(&mut lab).contains("No clear price in this run."), "{}", headline(&mut lab));
+    assert!(headline(&mut lab).contains("No clear downside in this run."), "{}", headline(&mut lab));
 }
 
 #[test]

@@ -14,6 +14,7 @@ use netsplit_sim::time::Span;
 pub(crate) use cluster::cluster;
 pub use cluster::{clock, link, may_wait, network, node, speed};
 pub use workload::workload;
+pub(crate) use workload::write_share;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Entry {

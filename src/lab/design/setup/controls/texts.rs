@@ -20,6 +20,8 @@ texts! {
     KEYS_HELP = "How many keys the store has.";
     SEED_HELP = "The seed determines every random choice. The same seed gives the same run on any computer.";
 
+    WRITE_SHARE = "Share of writes";
+    WRITE_SHARE_HELP = "The percentage of a client’s reads and writes that are writes.";
     HOME = "Home node";
     HOME_HELP = "The node that the client sends its requests to first.";
     NEAREST = "the nearest node";

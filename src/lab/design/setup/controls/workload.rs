@@ -2,9 +2,25 @@
 
 use netsplit_scenario::model::{Client, Home, settings};
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::setup::Mix;
 use netsplit_sim::time::Span;
 
 use super::{Form, texts};
+use crate::design::setup::settings::WRITE_SHARE;
+
+/// The weights of reads and writes as one percentage. A client with neither has no such control.
+pub(crate) fn write_share(mix: &mut Mix, form: &mut Form<'_>) {
+    let all = f64::from(mix.read) + f64::from(mix.write);
+    let mut percent = libm::round(1_000.0 * f64::from(mix.write) / all) / 10.0;
+    if all > 0.0
+        && form
+            .setting(WRITE_SHARE, texts::WRITE_SHARE, texts::WRITE_SHARE_HELP)
+            .number(("%", 0.0, 100.0, 1.0, 100.0), &mut percent)
+    {
+        mix.write = libm::round(10.0 * percent) as u16;
+        mix.read = 1_000 - mix.write;
+    }
+}
 
 /// Everything except when the client sends.
 pub fn workload(client: &mut Client, nodes: &[String], is_sharded: bool, form: &mut Form<'_>) {

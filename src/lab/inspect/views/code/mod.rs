@@ -119,7 +119,7 @@ impl Code {
         match found {
             Some(event) => playback::go_to(workspace, side, event),
             None => {
-                let name = workspace.runs[side].names.node(node);
+                let name = workspace.runs[side].shown_names.node(node);
                 let text = if forward {
                     texts::handles_nothing_more(name)
                 } else {

@@ -113,7 +113,7 @@ impl EventLog {
 
     /// Lists only the events of this node or client; an unknown name lists all.
     pub fn filter_by_endpoint(&mut self, run: &Run, name: &str) {
-        self.filter.endpoint = run.names.find(name);
+        self.filter.endpoint = run.shown_names.find(name);
     }
 
     pub fn toggle_kind(&mut self, kind: &'static str) {
@@ -159,7 +159,7 @@ impl EventLog {
 
     /// Searches new events while there is time. Returns the result of a search once it is complete.
     pub(crate) fn follow(&mut self, run: &Run, has_time: &mut dyn FnMut() -> bool) -> Option<String> {
-        let (session, names) = (&run.session, &run.names);
+        let (session, names) = (&run.session, &run.shown_names);
         self.filter.viewpoint = run.viewpoint;
         if self.filter != self.done {
             self.done = self.filter.clone();

@@ -114,8 +114,8 @@ impl Overview {
     pub fn of(run: &Run, nodes: &[&NodeFrame]) -> Self {
         let row = |node: &&NodeFrame| Row {
             id: node.id,
-            name: run.names.node(node.id).to_owned(),
-            site: run.site_of(node.id.into()).map_or("", |site| run.names.site(site)).to_owned(),
+            name: run.shown_names.node(node.id).to_owned(),
+            site: run.site_of(node.id.into()).map_or("", |site| run.shown_names.site(site)).to_owned(),
             state: describe_state(node),
             is_down: node.status == Status::Down,
             leads: node.replica.leads && node.status != Status::Down,

@@ -47,7 +47,7 @@ fn describe_timing(run: &Run, operation: &Operation) -> String {
         let age = end.map_or(Span::ZERO, |response| operation.invoked.since(response.at));
         return texts::was_cached(&called, run.names.client(operation.client), units::span(age));
     };
-    let asked = run.names.node(asked);
+    let asked = run.shown_names.node(asked);
     let Some(returned) = operation.returned else {
         return texts::waits(&called, asked);
     };
@@ -55,7 +55,7 @@ fn describe_timing(run: &Run, operation: &Operation) -> String {
     let at = units::playhead(returned);
     // `None` if its client gave up.
     let answered_by = end.and_then(|cause| match cause.kind {
-        EventKind::Delivered { from, .. } => Some(run.names.endpoint(from)),
+        EventKind::Delivered { from, .. } => Some(run.shown_names.endpoint(from)),
         _ => None,
     });
     match answered_by {

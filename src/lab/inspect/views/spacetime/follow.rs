@@ -62,7 +62,7 @@ pub(super) fn key(run: &Run, follow: Option<Follow>) -> Option<Key> {
 }
 
 fn result(run: &Run, election: &Election) -> String {
-    election.won.map_or(texts::NO_WINNER.to_owned(), |(_, node)| texts::wins(run.names.node(node)))
+    election.won.map_or(texts::NO_WINNER.to_owned(), |(_, node)| texts::wins(run.shown_names.node(node)))
 }
 
 fn operation(run: &Run, op: OpId) -> Option<&Operation> {
@@ -120,7 +120,7 @@ impl SpaceTime {
             }
         }
         let text = |one: &Operation| {
-            texts::operation_at(playhead(one.invoked), describe::outcome(one, history, &run.names))
+            texts::operation_at(playhead(one.invoked), describe::outcome(one, history, &run.shown_names))
         };
         menu.extend(listed.into_iter().rev().map(|one| (Followed::of(run, one), text(one))));
         menu

@@ -27,7 +27,7 @@ pub fn summary(run: &Run, state: &SpaceTime) -> String {
 pub fn note(run: &Run, state: &SpaceTime) -> String {
     let lanes = run.names.nodes.len() + run.names.clients.len();
     match (run.viewpoint, state.shown()) {
-        (Some(node), _) => texts::from_viewpoint(run.names.node(node)),
+        (Some(node), _) => texts::from_viewpoint(run.shown_names.node(node)),
         _ if run.is_at_start() => texts::PLAY_THE_RUN.to_owned(),
         (_, Some((recording, _))) if recording.is_full => texts::window_is_full(playhead(recording.to)),
         (_, Some((_, view))) if view.lanes.len() == MOST_LANES && lanes > MOST_LANES => {
@@ -60,7 +60,7 @@ pub fn selected(run: &Run, state: &SpaceTime) -> String {
             run.selected_operation().map(|operation| {
                 texts::at(
                     playhead(operation.invoked),
-                    describe::outcome(operation, cluster.history(), &run.names),
+                    describe::outcome(operation, cluster.history(), &run.shown_names),
                 )
             })
         }
@@ -72,7 +72,7 @@ pub fn selected(run: &Run, state: &SpaceTime) -> String {
 fn event(run: &Run, id: EventId) -> Option<String> {
     let cluster = run.session.cluster();
     let at = cluster.trace().get(id.index()).filter(|event| run.is_visible(event))?.at;
-    Some(texts::at(playhead(at), describe::event(id, cluster, run.session.about(), &run.names)))
+    Some(texts::at(playhead(at), describe::event(id, cluster, run.session.about(), &run.shown_names)))
 }
 
 /// Describes the selected event's causal past and future, and the concurrent events. For an operation, describes the events
