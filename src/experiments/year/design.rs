@@ -61,7 +61,7 @@ pub fn with_crashes(design: &Scenario, order: &[u16]) -> Option<(Scenario, [Time
     let (mut scenario, settling) = (design.clone(), crashes::settling_time(&start(design).ok()?));
     let mut at = Time::ZERO;
     for node in order {
-        at = at + settling;
+        at += settling;
         scenario.script.push(Step { at, action: StepAction::Do(Action::Crash(NodeId(*node))) });
     }
     Some((scenario, [at, at + settling]))

@@ -6,6 +6,7 @@ use crate::state::page::effect::Effect;
 use crate::state::page::outbox::Tone;
 use crate::state::page::route::Route;
 use crate::state::page::suffix::Suffix;
+use crate::state::run::side::Side;
 
 impl Lab {
     /// Undo and the browser's Back button return to the previous run.
@@ -14,6 +15,7 @@ impl Lab {
         // The new address comes first, so that the browser stores the next run's id with it.
         self.workspace.out.push(Effect::Address(route.clone()));
         self.open_address(&route, None);
+        self.workspace.out.push(Effect::Show("stage"));
     }
 
     pub(super) fn open_experiment(&mut self, id: &str) {
@@ -28,8 +30,11 @@ impl Lab {
         (workspace.example, workspace.page.panel, workspace.page.restrictions.assignment) =
             Default::default();
         workspace.warm_up();
+        // Between nearby nodes the default speed shows single messages, but these experiments are about rates.
+        if !workspace.runs[Side::A].has_sites() {
+            workspace.clock.play_at(1.0);
+        }
         workspace.clock.playing = !workspace.page.reduced_motion;
-        workspace.out.push(Effect::Show("stage"));
         workspace.out.announce(experiment.question);
         self.deliver_events();
         self.show_linked_view(&Suffix(experiment.view.to_owned()));

@@ -1,10 +1,10 @@
-// Measures the wait for the table of two designs, and for “Serve more”, as a ratio to the bare simulation of the same runs in
-// WebAssembly. Each round opens a new page with a warm cache, so no trial is remembered.
+// Measures the wait for the table of two designs, for “Serve more” and for a trend, as a ratio to the bare simulation of the same
+// runs in WebAssembly. Each round opens a new page with a warm cache, so no trial is remembered.
 
 import { readFile } from 'node:fs/promises';
 
 import { closePage, launch, openPage, startServer } from '../support/harness.mjs';
-import { linkOf } from '../support/lab.mjs';
+import { control, linkOf, openSettings } from '../support/lab.mjs';
 
 const ROUNDS = 5;
 /** How long a user reads the open menu. */
@@ -56,15 +56,16 @@ function bareMs(codes, untilNs) {
   return performance.now() - began;
 }
 
-/** Runs in the page. */
-function waitAfterClick([button, result]) {
-  return new Promise((done) => {
-    const began = performance.now();
+/** Runs in the page, and returns the wait for each result. */
+function waitAfterClick([button, ...results]) {
+  const began = performance.now();
+  const waits = results.map((result) => new Promise((done) => {
     new MutationObserver(() => {
       if (document.querySelector(result)) done(performance.now() - began);
     }).observe(document.body, { attributes: true, childList: true, subtree: true });
-    document.querySelector(button).click();
-  });
+  }));
+  document.querySelector(button).click();
+  return Promise.all(waits);
 }
 
 const [SERVE_MORE, TABLE] = ['[data-control="serve-more"]', '[data-designs="final"]'];
@@ -81,7 +82,7 @@ for (const { name, phrase, choice, scenario, tried } of CASES) {
     await page.waitForSelector('[data-replaying="false"]');
     await (tried ? page.waitForSelector(SERVE_MORE) : page.click(phrase));
     await page.waitForTimeout(READING_MS);
-    const waitMs = await page.evaluate(waitAfterClick, tried ? [SERVE_MORE, `:has(${TABLE}) ${SERVE_MORE}`] : [`[data-choice="${choice}"]`, TABLE]);
+    const [waitMs] = await page.evaluate(waitAfterClick, tried ? [SERVE_MORE, `:has(${TABLE}) ${SERVE_MORE}`] : [`[data-choice="${choice}"]`, TABLE]);
     await page.waitForURL(/before=/);
     const [, current, previous, untilNs] = /#\/lab\/([^?]+).*before=([^&]+).*period=\d+,(\d+)/.exec(page.url());
     // The first round fills the cache, and lets V8 optimise the probe.
@@ -90,6 +91,38 @@ for (const { name, phrase, choice, scenario, tried } of CASES) {
   }
   const [waitMs, bare, ratio] = ['waitMs', 'bare', 'ratio'].map((field) => median(rounds.map((round) => round[field])));
   console.log(`${name.padEnd(42)} ${waitMs.toFixed(0)} ms, bare ${bare.toFixed(0)} ms: ${ratio.toFixed(1)} times`);
+  await closePage(page);
+}
+
+console.log(`\nA trend of the caches' lifetime: from pinning until its first point, and until its last (medians of ${ROUNDS} rounds)`);
+for (const [name, scenario] of [['24 requests/s', CASES[0].scenario], ['1,400 requests/s, with shards', loaded(3, RANGE)]]) {
+  const address = `${server.url}lab/#/lab/${linkOf(scenario, 5000)}`;
+  const page = await openPage(browser, address, { newcomer: true, viewport: { width: 1280, height: 720 } });
+  const rounds = [];
+  for (let round = 0; round <= ROUNDS; round += 1) {
+    await page.evaluate(() => sessionStorage.clear());
+    await page.goto('about:blank');
+    await page.goto(address);
+    await page.waitForSelector('[data-replaying="false"]');
+    await openSettings(page);
+    await control(page, 'cache_ms').focus();
+    await page.waitForTimeout(READING_MS);
+    const [firstMs, waitMs] = await page.evaluate(waitAfterClick, ['[data-control="pin"]', '[data-trend] [data-value]', '[data-trend="final"]']);
+    const codes = [];
+    let untilNs;
+    const current = () => /#\/lab\/([^?]+)/.exec(page.url())[1];
+    for (const point of (await page.locator('.trend-plot').first().locator('[data-stop]').all()).toReversed()) {
+      const before = current();
+      await point.click();
+      await page.waitForURL((url) => url.hash.includes('pin=') && !url.hash.includes(`/lab/${before}`));
+      codes.push(current());
+      untilNs ??= await page.waitForURL(/period=/).then(() => /period=\d+,(\d+)/.exec(page.url())[1]);
+    }
+    const bare = bareMs(codes, BigInt(untilNs) + 1_000_000_000n);
+    if (round > 0) rounds.push({ firstMs, waitMs, bare, ratio: waitMs / bare });
+  }
+  const [firstMs, waitMs, bare, ratio] = ['firstMs', 'waitMs', 'bare', 'ratio'].map((field) => median(rounds.map((round) => round[field])));
+  console.log(`${name.padEnd(42)} ${firstMs.toFixed(0)} ms and ${waitMs.toFixed(0)} ms, bare ${bare.toFixed(0)} ms: ${ratio.toFixed(1)} times`);
   await closePage(page);
 }
 await browser.close();

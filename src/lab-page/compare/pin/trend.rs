@@ -8,6 +8,10 @@ use netsplit_lab::compare::pin::trend::view::{PlotView, Stop, View};
 use super::texts;
 use crate::state::widgets::prelude::*;
 
+fn length(fraction: f64) -> String {
+    css_percent(100.0 * fraction)
+}
+
 #[component]
 pub(crate) fn TrendColumn(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
@@ -15,7 +19,7 @@ pub(crate) fn TrendColumn(HandleProps { handle }: &HandleProps) -> Html {
         return html! { <section class="trend" aria-busy="true" aria-label={texts::TREND} /> };
     };
     let label = |stop: &Stop| {
-        html! { <text class={stop.is_current.then_some("current")} x={css_percent(stop.x)} y="1em">{ stop.label.clone() }</text> }
+        html! { <text class={stop.is_current.then_some("current")} x={length(stop.x)} y="1em">{ stop.label.clone() }</text> }
     };
     html! {
         <section class="trend" aria-label={texts::TREND} data-trend={if is_final { "final" } else { "counting" }}>
@@ -38,9 +42,9 @@ fn plot(
         html! {
             <g data-stop={stop.label.clone()} data-value={point.as_ref().map(|(value, ..)| value.to_string())}
                 onclick={handle.press(move |lab, _| lab.move_pin(&position))}>
-                <rect x={css_percent(stop.x - width / 2.0)} width={css_percent(width)} height="100%" />
+                <rect x={length(stop.x - width / 2.0)} width={length(width)} height="100%" />
                 if let Some((_, label, height)) = point {
-                    <text class={stop.is_current.then_some("current")} x={css_percent(stop.x)} y={css_percent(1.0 - height)} dy="-0.65em">{ label.clone() }</text>
+                    <text class={stop.is_current.then_some("current")} x={length(stop.x)} y={length(1.0 - height)} dy="-0.65em">{ label.clone() }</text>
                 }
             </g>
         }

@@ -99,7 +99,8 @@ fn wrong_read(run: &Run, witness: &Witness, necessity: &Necessity) -> Option<Fin
         if proof.id == missed.id { texts::read_stale(client) } else { texts::read_went_back(client) };
     finding.bars.extend((proof.id != missed.id).then(|| Bar::of_request(run, proof, Look::Plain)));
     // The simulator can't see whether a script has applied a write, so the checker's own evidence has to do.
-    (!finding.says.is_empty() && !(run.is_scripted() && finding.causes.is_empty())).then_some(finding)
+    let is_proven = !run.is_scripted() || !finding.causes.is_empty();
+    (is_proven && !finding.says.is_empty()).then_some(finding)
 }
 
 /// A read that missed one of two concurrent writes, although a later read shows that this write came last.

@@ -365,12 +365,13 @@ impl Performer for SliderPlayer {
     }
 
     fn lab_view(&self) -> String {
-        match self.round().pin.as_str() {
+        let pin = match self.round().pin.as_str() {
             "" => String::new(),
             // The load isn't a part of the design, and has a slider of its own.
-            "load" => "?load".to_owned(),
-            setting if self.round().trend.is_empty() => format!("?pin={setting}"),
-            setting => format!("?pin={setting}&{}", self.round().trend),
-        }
+            "load" => "load".to_owned(),
+            setting => format!("pin={setting}"),
+        };
+        let parts = [&pin, &self.round().view].into_iter().filter(|part| !part.is_empty());
+        parts.zip(["?", "&"]).map(|(part, sign)| format!("{sign}{part}")).collect()
     }
 }

@@ -29,8 +29,8 @@ pub struct Round {
     pub label: String,
     /// The name of the lab's setting that the slider changes, or empty if the lab has none.
     pub(super) pin: String,
-    /// The parts of a link that give that setting's trend its stops and plots.
-    pub(super) trend: String,
+    /// More parts for the link to the lab, such as the stops and plots of that setting's trend.
+    pub(super) view: String,
     pub stops: Vec<Stop>,
     pub plots: Vec<Plot>,
     /// Whether the plots are hidden until the prediction is made.
@@ -109,7 +109,7 @@ impl Setup {
                 if field(&own, "label").and(field(&own, "stops")).is_some()
                     && let Value::Table(fields) = &mut table.value
                 {
-                    fields.retain(|(name, _)| !["stops", "pin", "trend"].contains(&name.as_str()));
+                    fields.retain(|(name, _)| !["stops", "pin", "view"].contains(&name.as_str()));
                 }
                 table.merge(Value::Table(changes).into());
                 beat.change.iter().for_each(|change| run.merge(change.clone()));
@@ -175,7 +175,7 @@ impl Round {
         let round = Self {
             label: fields.require_text("label", texts::A_LABEL),
             pin: fields.text("pin"),
-            trend: fields.text("trend"),
+            view: fields.text("view"),
             stops,
             plots: items(&mut fields, "plots", |fields| Plot::read(fields, &scene.sides)),
             plots_wait: fields.boolean("plots_after_answer").unwrap_or(false),
