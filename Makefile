@@ -21,11 +21,12 @@ endif
 
 include $(addprefix src/tools/make/,setup.mk site.mk cache.mk lint.mk test.mk)
 
-.PHONY: serve build single screenshots package-site package-cli
+.PHONY: serve build single screenshots reference package-site package-cli
 serve: ## Build the site, serve it on this machine (PORT=8080), and show every change at once
 build: ## Build the static site into dist/, for any host (SITE_URL=https://…/ adds link previews and a sitemap)
 single: ## Build the whole site as one file that opens by a double click
 screenshots: ## Retake the pictures of the lab for the manual and the start page (ONLY=name: one)
+reference: ## Generate the manual’s reference, docs/reference/, from the code
 package-site: ## Put the site's archive and the single file into target/packages/, as a release has them
 package-cli: ## Put an archive of the netsplit command for this machine there too
 

@@ -7,7 +7,7 @@ on:
   workflow_dispatch:
     inputs:
       tag:
-        description: The new release's tag, such as v1.2.0
+        description: The new release's tag, which is v and the version in Cargo.toml
         required: true
 
 permissions: {}
@@ -22,7 +22,22 @@ defaults:
     shell: bash
 
 jobs:
+  version:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Compare the tag with the version
+        env:
+          TAG: ${{ inputs.tag || github.ref_name }}
+        run: ./.ci/check-tag "$TAG"
+
   test:
+    needs: version
     uses: ./.github/workflows/test.yml
     with:
       all: true
@@ -30,6 +45,7 @@ jobs:
       contents: read
 
   site:
+    needs: version
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     permissions:
@@ -47,6 +63,7 @@ jobs:
           if-no-files-found: error
 
   command:
+    needs: version
     strategy:
       fail-fast: false
       matrix:
@@ -97,11 +114,11 @@ jobs:
           TAG: ${{ inputs.tag || github.ref_name }}
         run: |
           if tagged=$(gh api "repos/$GH_REPO/commits/tags/$TAG" --jq .sha 2> /dev/null) && [ "$tagged" != "$GITHUB_SHA" ]; then
-            echo "::error::The tag $TAG names another commit than the one that was built. Choose a new tag."
+            echo "::error::The tag $TAG names another commit than the one that was built. Raise the version, and use its tag."
             exit 1
           elif ! gh release view "$TAG" > /dev/null; then
             gh release create "$TAG" packages/* --target "$GITHUB_SHA" --generate-notes
           elif ! gh release upload "$TAG" packages/* --clobber; then
-            echo "::error::The files couldn't be added to the release $TAG. If it is immutable, run this workflow with a new tag."
+            echo "::error::The files couldn't be added to the release $TAG. If it is immutable, raise the version and use its tag."
             exit 1
           fi

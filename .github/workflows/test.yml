@@ -1,4 +1,4 @@
-# Runs .ci/run: the lints, and CI's selection of tests. docs/develop/testing.md describes them.
+# Runs .ci/run: the lints, and CI's selection of tests. docs/develop/build-and-test.md describes them.
 name: Test
 
 on:

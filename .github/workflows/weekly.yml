@@ -1,4 +1,4 @@
-# Runs every test once a week, including those that CI leaves out. docs/develop/testing.md describes them.
+# Runs every test once a week, including those that CI leaves out. docs/develop/build-and-test.md describes them.
 name: Test everything
 
 on:

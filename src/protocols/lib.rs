@@ -16,7 +16,7 @@
 //! | `flaws` | the rules that the setting `flaw` can remove ([`mod@flaws`]) |
 //!
 //! To add a protocol, write its module, and add its `mod` line and its line in `register!` below.
-//! `docs/develop/add-a-protocol.md` walks through an example.
+//! `docs/develop/extend.md` walks through an example.
 
 pub mod atomic_register;
 pub mod broadcast;

@@ -1,5 +1,5 @@
 //! Runs a protocol that a user has written in JavaScript against `static/exercises/node.d.ts`. The simulator treats it like any
-//! other protocol. `docs/develop/script-engine.md` describes the engine.
+//! other protocol. `static/scripts/engine/host.js` describes the engine's requests and limits.
 //!
 //! | module | purpose |
 //! |---|---|
@@ -11,6 +11,22 @@
 //! | `disk`, `message`, `budget` | a node's tables, its messages, and the limits on its work |
 //! | `replica` | the protocol: it turns events into the script's inputs, and validates its effects |
 //! | [`journal`] | the lines, messages and state of every turn of a run |
+//!
+//! # Changing the engine
+//!
+//! Any change to the module, to `guest.js` or to the host's calls can change how much fuel a script uses, and so whether a script near
+//! a limit passes.
+//! `tests/browser/engine/determinism.test.mjs` therefore pins a digest of many responses. If only a message or a few units of fuel
+//! changed, update the digest.
+//! If a script could behave differently, as after any upgrade of the package, scenarios also need a new `api` number.
+//!
+//! To upgrade the package:
+//!
+//! 1. Change its version in `.ci/setup/scripting/package.json`, and run `npm install --package-lock-only` there.
+//! 2. Update the version and the SHA-256 in `node.js`, and the version in the command line's installation hint.
+//! 3. Check what `fuel.js` and `host.js` assume: one global, a stack in the first megabyte, the imports, and the flags of `qjs_init2`
+//!    and `qjs_eval`. `fuel.js` refuses instructions that it doesn't know.
+//! 4. Raise the `api` number, update the digest, and run `make test ALL=1`.
 
 mod budget;
 mod disk;

@@ -1,4 +1,4 @@
-//! Reads the algorithms in `static/algorithms`. `docs/author/write-an-algorithm.md` describes their files.
+//! Reads the algorithms in `static/algorithms`. `docs/author/other-content.md` describes their files.
 
 use std::path::Path;
 

@@ -1,7 +1,7 @@
 //! `netsplit-site CONTENT TERMS OUT [ADDRESS]` writes the site's pages, and the files that they load, into the folder `OUT`.
 //!
 //! `CONTENT` is the `static` folder, and `TERMS` is the packed glossary. With the site's public `ADDRESS`, the pages also get
-//! canonical addresses, link previews and a sitemap. `docs/develop/site.md` lists what is written.
+//! canonical addresses, link previews and a sitemap.
 //!
 //! The manual comes from the folder `docs` beside `CONTENT`, and links to the repository that the variable `REPOSITORY_URL` names.
 //!

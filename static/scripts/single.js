@@ -1,5 +1,8 @@
 // Starts netsplit.html, the whole site in one file (pack.mjs). It unpacks the files, stands in for their host, and becomes the
 // page that its address names: netsplit.html?lab/#/history is lab/#/history.
+//
+// A worker can't load anything here, so it is given every .js and .wasm file that its script names in a string. A worker must
+// therefore name its files in full, and load them with `importScripts` or `fetch`.
 (() => {
   'use strict';
 

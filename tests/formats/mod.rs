@@ -1,4 +1,3 @@
-//! Tests of the file formats: damaged input, and the reference of the scenario file.
+//! Tests of the file formats with damaged input.
 
 mod damaged;
-mod scenario_file;

@@ -11,6 +11,8 @@ use std::process::Command;
 use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
 
+use crate::{NETSPLIT, root};
+
 /// A fenced block.
 struct Block {
     /// Its page and line.
@@ -92,12 +94,8 @@ impl Page {
     }
 }
 
-fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
-}
-
 fn pages() -> Vec<Page> {
-    let groups = ["use", "author", "develop"].map(|group| root().join("docs").join(group));
+    let groups = ["use", "author", "develop", "reference"].map(|group| root().join("docs").join(group));
     let docs = groups.iter().flat_map(|group| fs::read_dir(group).expect("there are documents"));
     let mut paths: Vec<PathBuf> = docs.map(|entry| entry.expect("it can be listed").path()).collect();
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "md"));
@@ -152,6 +150,17 @@ fn the_index_links_to_every_page() {
 }
 
 #[test]
+fn the_written_pages_stay_short() {
+    let is_written = |page: &Page| {
+        page.path.starts_with(root().join("docs")) && !page.path.starts_with(root().join("docs/reference"))
+    };
+    let words = |page: Page| fs::read_to_string(page.path).expect("it was read").split_whitespace().count();
+    let sizes: Vec<usize> = pages().into_iter().filter(is_written).map(words).collect();
+    let (pages, words) = (sizes.len(), sizes.iter().sum::<usize>());
+    assert!(pages <= 25 && words <= 30_000, "the manual has {pages} pages and {words} words");
+}
+
+#[test]
 #[ignore = "needs Node"]
 fn scenarios_are_accepted() {
     netsplit_scripting::provide();
@@ -166,7 +175,7 @@ fn scenarios_are_accepted() {
 #[test]
 #[ignore = "slow"]
 fn commands_run_as_printed() {
-    let commands = Path::new(env!("CARGO_BIN_EXE_netsplit")).parent().expect("it lies in a folder");
+    let commands = Path::new(NETSPLIT).parent().expect("it lies in a folder");
     let path = format!("{}:{}", commands.display(), std::env::var("PATH").unwrap_or_default());
     for page in pages() {
         let name = page.path.file_stem().expect("it has a name");

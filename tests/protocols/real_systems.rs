@@ -1,13 +1,10 @@
-//! Holds the examples of real systems to the recording in `static/real-systems/`, and generates the figures of
-//! `docs/use/validation.md`. The files are read at run time. After a change, run `UPDATE=1 make test ONLY=real_systems`.
+//! Holds the examples of real systems to the recording in `static/real-systems/`. The files are read at run time.
 
-use std::fmt::Write;
 use std::path::Path;
 use std::sync::LazyLock;
 
 use netsplit_experiments::real_systems::{Comparison, Difference, Measure, Point, Spread, built_in};
 use netsplit_scenario::Session;
-use netsplit_tests::manual::check_page;
 use serde_json::{Value, json};
 
 static COMPARISON: LazyLock<Comparison> =
@@ -170,43 +167,6 @@ fn a_mistake_in_a_file_is_reported_with_its_place() {
             .unwrap_err();
         assert!(error.contains(expected), "{error}");
     }
-}
-
-#[test]
-#[ignore = "slow"]
-fn the_manual_has_the_current_figures() {
-    let mut scores = format!(
-        "{}\n\n| measure | definition | tolerance | within it |\n|---|---|---|---|\n",
-        COMPARISON.headline()
-    );
-    for measure in Measure::ALL {
-        let (about, (good, all)) = (measure.about(), COMPARISON.score(measure));
-        let _ = writeln!(
-            scores,
-            "| {} | {} | {} | {good} of {all} |",
-            about.title, about.definition, about.within
-        );
-    }
-    let mut differences = String::new();
-    for (reason, points) in COMPARISON.misses() {
-        let _ = writeln!(differences, "- {reason}");
-        differences.extend(points.iter().map(|point| format!("  - {}\n", point.sentence())));
-    }
-    let mut faults = "| case | measure | real | simulated |\n|---|---|---|---|\n".to_owned();
-    for Point { title, measure, real, simulated, .. } in &COMPARISON.points {
-        let name = match measure {
-            Measure::Failover => "failover, s",
-            Measure::LostWrites if real.most + simulated.most > 0.0 => "lost writes",
-            _ => continue,
-        };
-        let _ =
-            writeln!(faults, "| {title} | {name} | {} | {} |", real.text(*measure), simulated.text(*measure));
-    }
-    let method = COMPARISON.method.join("\n\n");
-    check_page(
-        "validation.md",
-        &[("scores", scores), ("differences", differences), ("faults", faults), ("method", method)],
-    );
 }
 
 #[test]

@@ -1,4 +1,37 @@
-// Records the cases of cases.json with the real systems, and writes their measurements: see docs/develop/real-systems.md.
+// Records the cases of cases.json with the real systems, and writes their measurements. It needs root and an idle Linux machine.
+//
+// `sudo make real-systems` takes these variables. Run `make check` as yourself first, so that root doesn't own the build's folders.
+//
+// | variable | meaning | default |
+// |---|---|---|
+// | `ROUND_TRIPS` | the round trips n1–n2, n1–n3 and n2–n3, each from 2 to 250 ms | `40 110 130` |
+// | `ONLY` | the ids of cases, or the names of systems | all cases |
+// | `MAX_RUNS` | the most runs of any case | each case's `runs` |
+// | `JOBS` | how many clusters run at a time | four per core, and at most one per 1.5 GB of memory |
+// | `OUTPUT` | the file to write | the repository's file; with `ONLY` or `MAX_RUNS`, `measurements.json` in `target/real-systems` |
+//
+// If the printed round trips are more than about 3 ms above the nominal ones, the machine is too busy, so lower `JOBS`.
+// A run that can't be completed is tried once more, and is listed under `failures`. A completed run is kept, whatever it measured.
+//
+// Each node has a network namespace of its own, behind a proxy that delays its traffic, and its data is on a RAM disk. A later write
+// would hide a lost one, so each write also appends its value to a list.
+//
+// | system | clients | settings that differ from the defaults |
+// |---|---|---|
+// | etcd | use their own node's JSON gateway | pre-vote is on, as it is by default from 3.5 |
+// | PostgreSQL | write to the primary. After a promotion they reconnect to the new one, except those at the old primary | none |
+// | Redis | ask their own node's Sentinel for the master whenever they connect | a Sentinel on each node, with a quorum of 2 and `down-after-milliseconds` 5000. They start up to 1 s apart |
+// | MongoDB | use the official driver without retries, which finds the primary by itself | a smaller cache and oplog |
+//
+// The method has these limits:
+//
+// - A cut link holds its bytes and delivers them when it heals. Real TCP backs off, so a real network may recover more slowly.
+// - Links have no jitter, loss or bandwidth limit, and a flush to the RAM disk takes no time. The proxy adds 1 to 2 ms to a round
+//   trip.
+// - A refused connection looks like one that is accepted and then closed.
+// - Most cases without steps are recorded once, for 12 to 32 s, so their fraction of stale reads is rough. Failover times vary between
+//   runs, and three to five runs give only a rough median.
+// - conda-forge's etcd is 3.4, and newer versions may behave differently.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';

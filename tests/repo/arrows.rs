@@ -121,6 +121,7 @@ const ALLOWED: &[(&str, &[&str])] = &[
     (
         "cli",
         &[
+            "practice",
             "texts",
             "sim",
             "protocols",

@@ -10,7 +10,6 @@ pub mod join_trials;
 pub mod leader_killer;
 pub mod leadership;
 pub mod liveness;
-pub mod manual;
 pub mod membership_trials;
 pub mod mutants;
 pub mod overload_trials;

@@ -1,4 +1,7 @@
 //! Fits a scenario's faults into the comparison's schedule.
+//!
+//! The faults are those of the last period with a cut, a crash or a pause, without the repairs that ended it. They keep their order,
+//! and are squeezed into two seconds if necessary.
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::describe::fault_spans::{self, Fault, FaultSpan, fault_spans};

@@ -4,6 +4,9 @@
 //!
 //! The build splits the program at the functions in this file. Code that is reached only through one of them goes into its
 //! module, so the first screen's code must not name that code. `make serve` builds one module, which has everything.
+//!
+//! Duplicated code adds to every download. So keep generic code thin, use the shared sort in `sim/collections/sorting.rs` where speed
+//! doesn't matter, and make a table of functions a `static`, because a `const` is compiled again in each crate that uses it.
 
 use netsplit_lab::state::on_demand::has_scripting;
 use netsplit_lab::state::page::downloads::Needs;

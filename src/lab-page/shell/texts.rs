@@ -65,7 +65,7 @@ pub(crate) const KEY_HELP: &[(&str, &str)] = &[
     ("P, N", "previous bookmark, next bookmark"),
     ("1 … 5", "open or close a tab under the map"),
     ("I", "open State"),
-    ("C", "open Guarantees"),
+    ("C", "open Results"),
     ("+ −, 0", "zoom in, zoom out, show everything"),
     ("S", "share this run"),
     ("[ ]", "slower, faster"),

@@ -1,4 +1,4 @@
-//! Exercises in which a student writes a protocol, and the tests that grade it. `docs/author/write-an-exercise.md` describes
+//! Exercises in which a student writes a protocol, and the tests that grade it. `docs/author/other-content.md` describes
 //! their files.
 //!
 //! The tests use only what the clients saw, so any correct design passes. They count work and never real time, so a solution

@@ -6,7 +6,15 @@
 //! 3. The caller grades [`Class::tokens`], on workers or on its own threads.
 //! 4. [`Gradebook::new`] gives each student a result, and [`Gradebook::file`] writes the table.
 //!
-//! `docs/develop/gradebook.md` has the three rules that grading keeps, and those of each site's importer.
+//! Grading keeps three rules:
+//!
+//! - Every student is accounted for exactly once, whatever the files and questions are called. Only a site's id or the student's own
+//!   address joins submissions (`class`).
+//! - Nothing that the lecturer entered is changed without a remark (`entered`).
+//! - Netsplit says which kind of export it recognised, and the lecturer can override that (`sites`).
+//!
+//! A new language needs its titles in `sites/titles.rs`. A site with its own import format also needs a rule in
+//! `sites/recognition.rs`, and a writer in `output.rs`, which has the rules of each site's importer.
 
 pub mod assignment;
 mod class;

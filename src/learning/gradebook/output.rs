@@ -1,4 +1,20 @@
 //! Writes the grades as a file for the course site, and as a report with every student.
+//!
+//! The importers' rules come from the source of Moodle and Canvas, and not from a running site:
+//!
+//! | importer | rule | consequence |
+//! |---|---|---|
+//! | Moodle's worksheet, in its `importgradeslib.php` | It needs `Identifier`, `Grade` and `Last modified (grade)` in the uploader's language, and ignores other columns | Rows go back with their header, in which only the case and brackets of these English titles are restored, and the results are extra columns |
+//! | | It reads text in `Grade` as 0, and skips an empty grade or one above the maximum | A grade is a number with a decimal point, or stays as it was |
+//! | | A feedback comment is HTML, and an empty one deletes the stored comment. Any comment that differs is stored | The comment is escaped, and the lecturer's own goes back without the formula guard |
+//! | Moodle's CSV reader, `csvlib.class.php` | Every row must have the same number of cells, and a backslash escapes a quote | Rows are padded, and a backslash is never followed by a quote |
+//! | Moodle's gradebook, in its `load_data.php` | One unknown or blank user aborts the import | The file has one row per student, and only students from the export who have a grade |
+//! | Canvas, `gradebook_importer.rb` | The header must begin with `Student,ID`, and have `SIS Login ID` if it has `SIS User ID`. Every column after `Section` is an assignment | The file has a fixed header and one column of grades. Results are in the report |
+//! | | An empty cell replaces the stored grade | Students without a new grade are left out |
+//! | | It finds an assignment by the id in its title, or else by the exact title, and ignores `Points Possible` for an existing one | The title and the points are copied from the gradebook's export |
+//!
+//! Quotes don't protect a cell if a spreadsheet splits the file at the wrong separator. So an apostrophe goes before `=`, `+`, `-` and
+//! `@` at the start of a cell, and after any separator or line break inside it. A lone `-` stays, because Moodle uses it for “nothing”.
 
 use crate::class::Student;
 use crate::entered::number;

@@ -1,5 +1,5 @@
 //! Practice questions. A seed generates a small run or history, and the simulator or a checker supplies the answer. It knows
-//! nothing of the web. `docs/develop/practice.md` describes it.
+//! nothing of the web.
 //!
 //! | module | purpose |
 //! |---|---|
@@ -11,6 +11,12 @@
 //! | [`quiz`] | the questions on a chapter or on the whole book, as a link |
 //! | [`scores`] | the reader's recent results, and the choice of the next kind |
 //! | [`address`] | reads the page's address |
+//!
+//! A kind is a topic with its own score. To add one, write a file in `kinds/`, list it in `KINDS`, and give each of its variants a
+//! solver and a misconception in the tests. A solver works from the question's text and figure alone.
+//!
+//! A quiz leaves out the cases that a usual misconception also solves, and asks only what its chapter's main path teaches. Endless
+//! practice draws every case.
 
 pub mod address;
 mod draws;

@@ -7,7 +7,7 @@ use crate::kinds::{Asked, Cases, Variant};
 use crate::texts;
 
 /// By version in the link, from 1: whether the quiz is on one chapter, and its cases.
-/// `docs/develop/practice.md` says how to change a generator without changing old quizzes.
+/// `docs/develop/stored-formats.md` says how to change a generator without changing old quizzes.
 const VERSIONS: [(bool, Cases); 4] =
     [(false, Cases::All), (true, Cases::All), (false, Cases::Diagnostic), (true, Cases::Diagnostic)];
 /// The versions of new quizzes.

@@ -1,5 +1,5 @@
 //! The state and logic of an exercise's page: the student's code, its test results, and the run that is shown.
-//! `src/learning/workbench-page` shows it, and `docs/use/exercises.md` describes it.
+//! `src/learning/workbench-page` shows it, and `docs/use/follow-the-course.md` describes it.
 //!
 //! | module | purpose |
 //! |---|---|

@@ -1,5 +1,4 @@
 //! The editable space-time diagram (Lamport, 1978), shared by scenes and the lab. It knows no protocol, and nothing of the web.
-//! `docs/develop/diagram.md` describes it.
 //!
 //! ```text
 //! Session -> Recorder -> Recording --View, Overlay--> Picture -> a drag -> edit -> Scenario
@@ -16,6 +15,9 @@
 //! | [`state_picture`] | describes logs, quorums, acceptors or channels at “now” |
 //! | [`mod@draw`] | lays the diagram out, and writes it as SVG |
 //! | [`narration`] | lists the same events as sentences, for screen readers |
+//!
+//! An edit is an ordinary script step. It addresses a message by sender, receiver, kind and ordinal, because a message's number changes
+//! with every earlier edit. A message that was sent before the window can't be edited in it.
 
 pub mod draw;
 pub mod edit;

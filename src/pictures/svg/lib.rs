@@ -11,6 +11,8 @@
 //! | `style` | resolves an element's variables, font size and transform |
 //! | `writer` | writes the elements |
 //! | `brackets` | splits CSS text that has nested brackets |
+//!
+//! Selectors that aren't in `selector` and properties that aren't in `style` are ignored, including shorthands such as `font`.
 
 mod brackets;
 mod selector;

@@ -1,7 +1,7 @@
 //! Turns a scenario of an earlier revision into one of today's, which means what its author meant.
 //!
 //! Only the readers know a scenario's revision. The simulator has none, so every run gets every bug fix.
-//! `docs/develop/kernel.md` says when to raise the number.
+//! `docs/develop/stored-formats.md` says when to raise the number.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Key};

@@ -1,5 +1,9 @@
 //! Frees memory in a long run by discarding old events: see [`crate::trace`]. The run itself and its hash
 //! stay the same.
+//!
+//! Thinning keeps the latest events, the responses that clients received, and the events that lost a write. `Trace::get` can then
+//! return `None`, so iterate with `numbered`. The history is never thinned, and neither is a run with multi-key queries, whose metrics
+//! follow each message back to its query.
 
 use super::{Checkpoint, Cluster};
 use crate::collections::sorting::InOrder;

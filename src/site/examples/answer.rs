@@ -1,4 +1,4 @@
-//! Reads an example's answer. `docs/author/write-an-answer.md` describes the file.
+//! Reads an example's answer. `docs/author/other-content.md` describes the file.
 
 use std::ops::RangeInclusive;
 

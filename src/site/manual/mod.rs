@@ -1,7 +1,9 @@
-//! Reads the manual's pages for learners, teachers and engineers from `docs/use`. The same Markdown files are read on GitHub.
+//! Reads the manual's pages for learners, teachers and engineers from `docs/use`, and its generated reference from
+//! `docs/reference`. The same Markdown files are read on GitHub.
 
 mod html;
 mod links;
+mod moved;
 mod outline;
 mod table;
 
@@ -20,15 +22,8 @@ pub(crate) const TITLE: &str = "Manual";
 
 /// These are relative to the repository's root.
 const INDEX: &str = "docs/README.md";
-const PAGES: &str = "docs/use/";
+const PAGES: [&str; 2] = ["docs/use/", "docs/reference/"];
 const PICTURES: &str = "docs/use/pictures/";
-
-/// Each page that was split, and the pages that have its sections now. Links to those sections are forwarded.
-const SPLIT: &[(&str, &[&str])] = &[
-    ("the-lab", &["lab-reference"]),
-    ("scenario-file", &["scenario-nodes", "scenario-clients", "scenario-network", "scenario-script"]),
-    ("protocols", &["protocols-with-a-leader", "protocols-without-a-leader", "other-protocols"]),
-];
 
 const INDEX_START: &str = "# The Netsplit manual
 
@@ -63,29 +58,19 @@ pub(crate) struct Article {
 impl Manual {
     pub(crate) fn read(checkout: &Path, repository: Option<String>) -> Result<Self, String> {
         let mut articles = vec![Article::new(INDEX, PATH, index(&read_file(&checkout.join(INDEX))?))?];
-        for file in assets::files(&checkout.join(PAGES), &["md"])? {
-            let id = file.file_stem().unwrap_or_default().display();
-            articles.push(Article::new(
-                &format!("{PAGES}{id}.md"),
-                &format!("{PATH}{id}/"),
-                read_file(&file)?,
-            )?);
-        }
-        Ok(Self { checkout: checkout.to_owned(), repository, articles })
-    }
-
-    /// The anchor of each section that has left this article, and its address from the site's root.
-    pub(crate) fn moved_from(&self, old: &Article) -> Vec<(&str, String)> {
-        let Some((_, ids)) = SPLIT.iter().find(|(id, _)| old.has_id(id)) else { return Vec::new() };
-        let mut moved = Vec::new();
-        for new in self.articles.iter().filter(|article| ids.iter().any(|id| article.has_id(id))) {
-            for anchor in new.sections.iter().map(|section| section.anchor.as_str()) {
-                if old.sections.iter().all(|kept| kept.anchor != anchor) {
-                    moved.push((anchor, format!("{}#{anchor}", new.path)));
+        for folder in PAGES {
+            for file in assets::files(&checkout.join(folder), &["md"])? {
+                let id = file.file_stem().unwrap_or_default().display();
+                if !file.ends_with("README.md") {
+                    articles.push(Article::new(
+                        &format!("{folder}{id}.md"),
+                        &format!("{PATH}{id}/"),
+                        read_file(&file)?,
+                    )?);
                 }
             }
         }
-        moved
+        Ok(Self { checkout: checkout.to_owned(), repository, articles })
     }
 
     pub(crate) fn copy_pictures(&self, out: &Path) -> Result<(), String> {
@@ -100,10 +85,6 @@ impl Article {
             return Err(format!("{file}: expected a title such as “# The lab” as the first heading"));
         }
         Ok(Self { file: file.to_owned(), path: path.to_owned(), markdown, sections })
-    }
-
-    fn has_id(&self, id: &str) -> bool {
-        self.path == format!("{PATH}{id}/")
     }
 
     pub(crate) fn is_index(&self) -> bool {
@@ -137,7 +118,7 @@ fn picture_path(name: &str) -> String {
     format!("{PATH}pictures/{name}")
 }
 
-/// The site's index has those sections of the whole manual's index that link to a page in `docs/use`.
+/// The site's index has those sections of the whole manual's index that link to one of its pages.
 fn index(whole: &str) -> String {
     let mut starts = Vec::new();
     for (event, range) in parser(whole).into_offset_iter() {
@@ -149,7 +130,7 @@ fn index(whole: &str) -> String {
     let sections = starts.windows(2).map(|bounds| &whole[bounds[0]..bounds[1]]);
     [INDEX_START]
         .into_iter()
-        .chain(sections.filter(|text| text.contains("](use/")))
+        .chain(sections.filter(|text| text.contains("](use/") || text.contains("](reference/")))
         .chain([INDEX_END])
         .collect()
 }

@@ -5,11 +5,8 @@ use yew::prelude::*;
 
 use crate::content::Content;
 use crate::document::Page;
-use crate::widgets::Links;
 
-const REVISIONS: &str = "manual/scenario-file/#revisions";
-
-pub(super) fn pages(content: &Content) -> [Page; 4] {
+pub(super) fn pages(content: &Content) -> [Page; 3] {
     let book = &content.book;
     let mut scenes = vec![(format!("#/scene/{}", book.start.scene.slug), String::new())];
     let mut guided = Vec::new();
@@ -34,34 +31,23 @@ pub(super) fn pages(content: &Content) -> [Page; 4] {
     }
     scenes.extend(guided.clone());
     [
-        page(content, "theatre.html", "The scenes have moved", "", &scenes),
-        page(content, "lab.html", "The lab has moved", "lab/", &guided),
-        page(content, "course.html", "The lesson plans have moved", "teach/", &[]),
-        page(
-            content,
-            "manual/revisions/index.html",
-            "This page has moved",
-            REVISIONS,
-            &[(String::new(), REVISIONS.to_owned())],
-        ),
+        page("theatre.html", "The scenes have moved", "", &scenes),
+        page("lab.html", "The lab has moved", "lab/", &guided),
+        page("course.html", "The lesson plans have moved", "teach/", &[]),
     ]
 }
 
-fn page(
-    content: &Content,
-    file: &str,
-    title: &'static str,
-    home: &str,
-    fragments: &[(String, String)],
-) -> Page {
+pub(super) fn page(file: &str, title: &'static str, home: &str, fragments: &[(String, String)]) -> Page {
     let page = Page::new(file, title, "This address forwards to the page’s new one.");
-    let links = Links::new(content, &page);
-    let link =
-        |(old, path): &(String, String)| html! { <a href={links.to(path)} data-old={old.clone()}></a> };
+    let address = |path: &str| match page.root() + path {
+        address if address.is_empty() => "./".to_owned(),
+        address => address,
+    };
+    let link = |(old, path): &(String, String)| html! { <a href={address(path)} data-old={old.clone()}></a> };
     let body = html! {
         <main class="column narrow prose">
             <h1>{ title }</h1>
-            <p><a href={links.to(home)} data-home="">{ "Go to the new address" }</a></p>
+            <p><a href={address(home)} data-home="">{ "Go to the new address" }</a></p>
             <div hidden=true>{ for fragments.iter().map(link) }</div>
         </main>
     };

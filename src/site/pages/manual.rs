@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::offline;
+use super::{forward, offline};
 use crate::document::{Page, RenderedPage, to_text};
 use crate::manual::{Article, Destinations, Manual, PATH, Section, TITLE};
 use crate::widgets::footer::footer;
@@ -11,11 +11,17 @@ use crate::widgets::footer::footer;
 pub(crate) fn pages(manual: &Manual, others: &[RenderedPage]) -> Result<Vec<RenderedPage>, String> {
     let linkable = others.iter().filter(|page| page.is_listed() || page.path == offline::PATH);
     let destinations = Destinations { manual, pages: linkable.map(|page| page.path.clone()).collect() };
-    manual
-        .articles
-        .iter()
-        .map(|article| Ok(page(manual, article, article.html(&destinations)?).render(to_text)))
-        .collect()
+    let articles =
+        manual.articles.iter().map(|article| Ok(page(manual, article, article.html(&destinations)?)));
+    let forwards = manual.former_pages().map(|(path, home)| {
+        Ok(forward::page(
+            &format!("{path}index.html"),
+            "This page has moved",
+            &home,
+            &manual.moved_from(&path),
+        ))
+    });
+    articles.chain(forwards).map(|page| page.map(|page| page.render(to_text))).collect()
 }
 
 fn page(manual: &Manual, article: &Article, text: String) -> Page {
@@ -27,10 +33,10 @@ fn page(manual: &Manual, article: &Article, text: String) -> Page {
     let sections: Vec<&Section> = article.sections().iter().filter(|one| one.is_top_level()).collect();
     let entry = |one: &&Section| html! { <li><a href={format!("#{}", one.anchor)}>{ short_name(&one.heading) }</a></li> };
     // `static/scripts/site/forward.js` follows the link that matches the fragment.
-    let forward = |(anchor, address): (&str, String)| {
-        html! { <a href={format!("{root}{address}")} data-old={format!("#{anchor}")} hidden=true></a> }
+    let forward = |(fragment, address): (String, String)| {
+        html! { <a href={format!("{root}{address}")} data-old={fragment} hidden=true></a> }
     };
-    let moved: Html = manual.moved_from(article).into_iter().map(forward).collect();
+    let moved: Html = manual.moved_from(&article.path).into_iter().map(forward).collect();
     let body = html! {
         <>
             <div class={classes!("column", "with-sidebar", "manual", article.is_index().then_some("manual-index"))}>

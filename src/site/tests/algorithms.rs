@@ -2,12 +2,12 @@
 
 use super::{SITE, between, content, site_with};
 
-const MANUAL: &str = include_str!("../../../docs/author/write-an-algorithm.md");
+const MANUAL: &str = include_str!("../../../docs/author/other-content.md");
 
 /// The manual's example, as the path and the text of its file.
 fn example() -> (String, String) {
-    let (file, text) = between(MANUAL, "```toml file=static/", "```")[0].split_once('\n').unwrap();
-    (file.to_owned(), text.to_owned())
+    let (file, text) = between(MANUAL, "```toml file=static/algorithms/", "```")[0].split_once('\n').unwrap();
+    (format!("algorithms/{file}"), text.to_owned())
 }
 
 #[test]

@@ -42,16 +42,18 @@ fn the_search_and_the_list_leave_out_only_retired_examples() {
 
 /// Plays the manual's answer on the manual's run, after one replacement in the answer.
 fn play_manual(old: &str, new: &str) -> Result<Vec<Played>, String> {
-    play_from(include_str!("../../../docs/author/write-an-answer.md"), old, new)
+    play_from("answers/replication/far-backup.toml\n", old, new)
 }
 
 fn play_choice(old: &str, new: &str) -> Result<Vec<Played>, String> {
-    play_from(include_str!("../../../docs/author/write-a-choice.md"), old, new)
+    play_from("answers/choices/far-backup.toml\n", old, new)
 }
 
-fn play_from(manual: &str, old: &str, new: &str) -> Result<Vec<Played>, String> {
-    let run = between(include_str!("../../../docs/author/write-a-run.md"), "far-backup.toml\n", "```")[0];
-    let text = between(manual, "```toml\n", "```")[0];
+/// `file` ends the first line of the example.
+fn play_from(file: &str, old: &str, new: &str) -> Result<Vec<Played>, String> {
+    let manual = include_str!("../../../docs/author/other-content.md");
+    let run = between(manual, "runs/replication/far-backup.toml\n", "```")[0];
+    let text = between(manual, file, "```")[0];
     assert!(text.contains(old), "{old}");
     let answer = Answer::parse("a.toml", &text.replacen(old, new, 1), toml_tree::read(run).unwrap());
     play(&answer.map_err(|problems| format!("a.toml: {}", problems[0]))?, &BuildCache::default())

@@ -37,10 +37,10 @@ fn a_link_leads_to_the_site_if_its_page_is_there_and_otherwise_to_the_repository
     for (link, address) in [
         ("#limits", "#limits".to_owned()),
         ("lab-reference.md#undo", "../../manual/lab-reference/#undo".to_owned()),
-        ("../use/./metrics.md", "../../manual/metrics/".to_owned()),
+        ("../reference/./metrics.md", "../../manual/metrics/".to_owned()),
         ("../README.md", "../../manual/".to_owned()),
         ("../README.md#for-developers", in_repository("docs/README.md#for-developers")),
-        ("../develop/links.md#the-suffix", in_repository("docs/develop/links.md#the-suffix")),
+        ("../develop/architecture.md#the-lab", in_repository("docs/develop/architecture.md#the-lab")),
         ("../../static/runs/", in_repository("static/runs")),
         ("https://example.org/a.md?b&c", "https://example.org/a.md?b&amp;c".to_owned()),
     ] {
@@ -51,11 +51,11 @@ fn a_link_leads_to_the_site_if_its_page_is_there_and_otherwise_to_the_repository
 #[test]
 fn without_a_repository_a_link_to_one_of_its_files_names_the_file() {
     let manual = Manual::read(&checkout(), repository_address("").unwrap()).unwrap();
-    let html = render_in(&manual, "See [the *suffix*](../develop/links.md#the-suffix).").unwrap();
-    let file = "<code translate=\"no\">docs/develop/links.md</code>";
+    let html = render_in(&manual, "See [the *lab*](../develop/architecture.md#the-lab).").unwrap();
+    let file = "<code translate=\"no\">docs/develop/architecture.md</code>";
     assert_eq!(
         between(&html, "<p>", "</p>"),
-        [format!("See the <em>suffix</em> <small>({file} in the source code)</small>.")]
+        [format!("See the <em>lab</em> <small>({file} in the source code)</small>.")]
     );
     assert!(
         repository_address("git@github.com:you/netsplit")
@@ -121,13 +121,13 @@ fn every_picture_is_shown_once_with_its_size_and_is_small() {
 }
 
 #[test]
-fn each_section_of_a_page_that_was_split_is_still_there_or_is_forwarded() {
-    for address in include_str!("manual-anchors.txt").lines() {
-        let (path, anchor) = address.split_once('#').unwrap();
-        let article = MANUAL.articles.iter().find(|article| article.path == path).unwrap();
-        let kept = article.sections().iter().filter(|section| section.anchor == anchor).count();
-        let moved = MANUAL.moved_from(article).iter().filter(|(old, _)| *old == anchor).count();
-        assert_eq!(kept + moved, 1, "{address}");
+fn every_published_page_is_still_there_or_leads_to_a_section_that_is() {
+    for id in include_str!("manual-pages.txt").lines() {
+        let path = format!("manual/{id}/");
+        let address = MANUAL.former_pages().find(|(old, _)| *old == path).map_or(path, |(_, new)| new);
+        let (path, anchor) = address.split_once('#').unwrap_or((&address, ""));
+        let article = MANUAL.articles.iter().find(|article| article.path == path).expect(id);
+        assert!(anchor.is_empty() || article.sections().iter().any(|one| one.anchor == anchor), "{address}");
     }
 }
 
@@ -136,7 +136,7 @@ fn each_section_of_a_page_that_was_split_is_still_there_or_is_forwarded() {
 fn the_index_leads_to_every_page_and_none_loads_a_module() {
     let index = &SITE["manual/index.html"];
     assert!(!index.contains("write-a-scene") && index.contains(&format!("{REPOSITORY}/blob/HEAD/docs\"")));
-    assert!(MANUAL.articles.len() > 30);
+    assert!(MANUAL.articles.len() > 20);
     for article in &MANUAL.articles {
         assert!(index.contains(&format!("href=\"../{}\"", article.path)), "{}", article.path);
         let page = &SITE[&format!("{}index.html", article.path)];

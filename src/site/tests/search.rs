@@ -54,7 +54,7 @@ fn the_required_questions_are_answered() {
     assert!(ranks.len() >= 4 && ranks.iter().all(|(_, rank)| *rank <= 3), "{ranks:?}");
 }
 
-/// The floors are a little below the figures in `docs/develop/site.md`, so that rewording a term doesn't fail the test.
+/// The floors are a little below the figures in `docs/develop/measurements.md`, so that rewording a term doesn't fail the test.
 #[test]
 #[ignore = "slow"]
 fn most_public_questions_are_answered() {
@@ -233,9 +233,9 @@ fn every_passage_that_a_result_can_open_is_on_its_page() {
 fn the_manual_answers_questions_about_netsplit_itself() {
     for (query, address) in [
         ("manual", "manual/"),
-        ("grade submissions", "manual/grade-submissions/"),
-        ("keyboard shortcuts", "manual/accessibility/#keyboard-shortcuts"),
-        ("embed in moodle", "manual/embed/#moodle"),
+        ("grade submissions", "manual/create-an-assignment/#grade-submissions"),
+        ("keyboard shortcuts", "manual/browsers/#keyboard-shortcuts"),
+        ("embed in moodle", "manual/publish/#embed-in-moodle-canvas-or-mkdocs"),
         ("maelstrom", "manual/histories/#open-a-maelstrom-failure"),
     ] {
         assert_eq!(INDEX.find(query)[0].address(), address, "{query}: {:?}", paths(query));

@@ -21,7 +21,7 @@ pub(crate) fn footer(root: &str) -> Html {
     ];
     html! {
         <footer>
-            <p>{ "Netsplit is an independent companion to " }{ book_link() }{ " by Mikito Takada. It runs in your browser and needs no account." }</p>
+            <p>{ concat!("Netsplit ", env!("CARGO_PKG_VERSION"), " is an independent companion to ") }{ book_link() }{ " by Mikito Takada. It runs in your browser and needs no account." }</p>
             <p>{ for links.map(|(path, name)| html! { <a href={format!("{root}{path}")}>{ name }</a> }) }</p>
         </footer>
     }

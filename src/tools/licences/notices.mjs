@@ -1,5 +1,7 @@
 // Prints the licence notices of everything that the site or the command is built of. Run it in the checkout.
 //   node notices.mjs TARGET CRATE… [--site]       with --site: also the script engine, the editor and the fonts
+//
+// The script engine's package lacks the notices of QuickJS-NG and wasi-libc, so this folder has copies. Check them when you update it.
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';

@@ -1,4 +1,4 @@
-# Builds the site: for `make serve`, for Trunk, and for deployment. docs/develop/build.md describes the steps.
+# Builds the site: for `make serve`, for Trunk, and for deployment.
 
 .PHONY: lab-page lab-parts lab-module lab pages start-page site trunk-hook previews assets unvalidated-assets
 
@@ -27,7 +27,7 @@ RUNS := $(call content,static/runs)
 ANSWERS := $(call content,static/answers)
 LEVELS := $(call content,static/challenges)
 # The generator reads the manual as it runs, so editing a page compiles nothing, and leaves the digest in cache.mk the same.
-MANUAL := docs/README.md $(shell find docs/use -type d -o -name '[!.]*.md' -o -name '[!.]*.webp' | sed 's/ /\\ /g')
+MANUAL := docs/README.md $(shell find docs/use docs/reference -type d -o -name '[!.]*.md' -o -name '[!.]*.webp' | sed 's/ /\\ /g')
 # The manual links to the repository's other files here. The default is the checkout's origin on GitHub, without any user name or token.
 # --git-dir keeps an unpacked archive from taking the origin of a repository around it.
 REPOSITORY_URL ?= $(shell git --git-dir=.git remote get-url origin 2>/dev/null | \
@@ -104,6 +104,9 @@ previews: $(NODE_MODULES) $(CHROMIUM)
 
 screenshots: site $(NODE_MODULES) $(CHROMIUM)
 	@$(STAGE) 'the pictures of the lab' node src/tools/site/screenshots.mjs $(SITE) $(ONLY)
+
+reference: have-rust
+	@UPDATE=1 $(STAGE) 'the reference' cargo test $(WORKSPACE) --test manual -- --ignored the_reference_is_current
 
 package-site: build
 	@mkdir -p $(PACKAGES)

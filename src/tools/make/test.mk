@@ -1,4 +1,4 @@
-# Runs the tests and the measurements. docs/develop/testing.md describes them.
+# Runs the tests and the measurements. docs/develop/build-and-test.md describes them.
 
 .PHONY: native-build native-tests doc-tests browser-suite left-out
 

@@ -9,7 +9,7 @@ const LAB = 'lab/';
 
 /**
  * `file` is one of the stage's results, which a fresh clone doesn't have. `seconds` is the stage's time in such a clone on two
- * idle cores, as in docs/develop/build.md. `forLab` lists its files that a running lab may ask for. The last stage builds every
+ * idle cores, as in docs/develop/measurements.md. `forLab` lists its files that a running lab may ask for. The last stage builds every
  * module that no other stage names.
  */
 const STAGES = [

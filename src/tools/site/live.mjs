@@ -96,7 +96,7 @@ function notice(file) {
 // Folder by folder: on Linux, Node's recursive watching loses a file that an editor replaces.
 const watched = new Set();
 function watchFolders() {
-  const below = ['src', 'static', 'docs/use'].flatMap((top) => [
+  const below = ['src', 'static', 'docs/use', 'docs/reference'].flatMap((top) => [
     top,
     ...readdirSync(top, { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isDirectory())

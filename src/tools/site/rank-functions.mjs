@@ -1,6 +1,8 @@
 // Ranks a module's functions so that similar code is adjacent, which compresses better. Each function gets its rank as its name,
 // and wasm-opt's --reorder-functions-by-name then moves it.
 //   node rank-functions.mjs MODULE       a step of optimise-modules; the module must have no names yet
+//
+// wasm-opt doesn't merge similar functions, because that makes a module shorter but its download larger.
 
 import { appendFileSync, readFileSync } from 'node:fs';
 

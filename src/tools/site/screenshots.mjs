@@ -57,7 +57,7 @@ async function trade(page, name) {
   await page.waitForSelector('[data-designs="final"]');
 }
 
-/** @type {Record<string, Screenshot>} Most are named after the page that shows them. The README shows `tour-trade` too. */
+/** @type {Record<string, Screenshot>} The README shows `tour-trade` too. */
 const SCREENSHOTS = {
   'start-page': { file: 'static/images/lab.webp', height: 720, steps: cutTokyoLink },
   'tour-drag': {
@@ -87,13 +87,6 @@ const SCREENSHOTS = {
       await page.mouse.move(0, 0);
       await page.getByRole('button', { name: 'Serve more' }).waitFor({ state: 'hidden' });
       await play(page, false);
-    },
-  },
-  'add-and-remove': {
-    async steps(page) {
-      await chooseRaft(page);
-      await control(page, 'add-node').click();
-      await page.waitForSelector('.add-bar');
     },
   },
   'compare-modes': {

@@ -1,6 +1,62 @@
 // Runs scripted nodes, each in its own instance of quickjs.wasm: one JSON request in, one JSON response out.
 // A node's whole state is its instance's memory, so a copy of that memory (an image) is a checkpoint.
-// docs/develop/script-engine.md describes the requests. The browser and the command line run this same file.
+// The browser and the command line run this same file, so they get the same results. The module has no files, network or real clock.
+//
+// A request is a JSON object, and runs one turn. Instances and images share one space of numbers, which the caller chooses.
+//
+// | field | meaning |
+// |---|---|
+// | `instance`, `input` | the node, and its turn's input |
+// | `source`, `lines` | create the instance for this script, which its `start` input runs. With `lines: true`, effects have lines and responses have `variables` |
+// | `image` | create the instance from this image |
+// | `replay` | inputs to run first, whose results are discarded |
+// | `save` | keep an image under this number after the turn |
+// | `free` | instances and images to forget first |
+//
+// The response is `{"fuel": N, "effects": […], "variables": [[NAME, PREVIEW], …]}`. It depends only on the source, `lines` and the
+// inputs so far.
+// A failed turn has `"error": {"message": TEXT, "line": N}`, only its logs as effects, and no variables; its instance is discarded.
+// The line is the innermost one, and may be absent.
+// The host keeps every image, but only the 40 most recently used instances. For any other instance it answers `{"missing": true}`, and
+// the caller asks again with a replay.
+//
+// Every input has `type`, `now` and `wall`. In inputs and effects, a `body` or a stored value is JSON text in a string, and is absent
+// for `undefined`.
+//
+// | input | fields |
+// |---|---|
+// | `start` | `id`, `all`, `seed` (four 32-bit numbers), `tag` (a number drawn at boot, which marks this boot's asks), `shards`, and `store` and `disk` as lists of `[key, text]` |
+// | `request` | `kind`, `id`, `client`, `key`, and `value`, `amount` or `expected` |
+// | `message` | `from`, `kind`, `body`, and `ask` if the sender waits for a reply |
+// | `reply` | `from`, `ask`, `body` |
+// | `timer`, `move` | `timer`; `shard` and `to` |
+//
+// | effect | fields |
+// |---|---|
+// | `handlers` | `serves`, `kinds`, `moves`. It is the first effect of `start` |
+// | `send`, `reply` | `to`, `kind`, `body`, `ask`. The guest handles a node's messages to itself |
+// | `respond` | `id`, and `how`: `reply` with `result`, `refuse`, `give-up`, or `redirect` with `to` |
+// | `set`, `sync` | `set` has `table` (`store` or `disk`), `key`, and `value` unless it deletes |
+// | `timer`, `cancel` | `timer`, a number. `timer` also has `ms`, and `timeout` for that of an ask. Each fires once |
+// | `label`, `log` | `text`, of at most 60 and 500 characters |
+// | `serve` | `kind`: a call of `node.serve`. Only with `lines` |
+// | `used` | `from`, `ask`: this reply reached the script. Only with `lines` |
+//
+// An effect's `line` is the script's outermost one. A script can confuse the guest by changing built-in prototypes, so the caller must
+// validate every effect.
+//
+// | limit | value | how it is enforced |
+// |---|---|---|
+// | fuel per turn | 2.5 million, or 2.75 million with `lines` | One unit is an iteration of any loop in the module, or 64 bytes of a bulk copy. QuickJS interrupts the script, or the module traps 2.5 million later |
+// | memory | 8 MB | The module traps when its memory would exceed 10 MB, of which the stack and QuickJS take about 2 |
+// | recursion | about 270 calls | QuickJS throws when 64 kB of its stack are used. The module traps at 1,000 of its own nested calls, so the browser's stack never decides |
+// | effects per turn | 1,000, including messages to the node itself | The host ends the turn |
+// | a body; the disk; kinds | 16,000 bytes; 1,000,000 bytes of keys and values; 32 | The guest throws |
+//
+// A script can catch the errors that are thrown, but not the others. The caller limits the size of the source, and the fuel and the
+// turns of a whole run.
+// Compiling, loading the disk and finding lines cost a script no fuel. After 500,000 units of finding lines, a turn's remaining
+// effects have none.
 
 /* exported createEngine */
 /**

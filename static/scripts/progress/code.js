@@ -1,4 +1,4 @@
-// Turns progress into the code that a link or a file carries, and back. docs/develop/site.md describes the format.
+// Turns progress into the code that a link or a file carries, and back. docs/develop/stored-formats.md describes the format.
 
 /* exported progressCode */
 const progressCode = (() => {

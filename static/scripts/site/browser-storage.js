@@ -5,7 +5,7 @@
 const browserStorage = (() => {
   'use strict';
 
-  /** docs/develop/site.md describes their values. */
+  /** docs/develop/stored-formats.md describes their values. */
   const KEYS = {
     played: 'netsplit.played',
     earlier: 'netsplit.progress',

@@ -19,6 +19,9 @@
     location.replace(target);
   }
 
+  /** Only a forwarding page has one. */
+  const homeAddress = () => document.querySelector('[data-home]')?.getAttribute('href');
+
   /** @param {string} hash */
   function linkFor(hash) {
     const links = /** @type {HTMLAnchorElement[]} */ ([...document.querySelectorAll('a[data-old]')]);
@@ -39,7 +42,7 @@
    * @returns {string | undefined} where it leads from the start page or a forwarding page
    */
   function fromTheRoot(hash) {
-    const home = document.querySelector('[data-home]')?.getAttribute('href');
+    const home = homeAddress();
     const isGuided = /^#(\/|%2F)chapter/i.test(hash);
     // An embedded part keeps its frame to itself.
     if (OF_THE_LAB.test(hash) && (!isGuided || page.hasAttribute('data-embed'))) return `lab/${hash}`;
@@ -61,7 +64,7 @@
     let address;
     if (page.dataset.root === '') address = fromTheRoot(hash);
     else if (document.querySelector('#app')) address = isOfChapters && `${page.dataset.root}theatre.html${hash}`;
-    else address = hash.startsWith('#/term/') ? termFor(hash.slice('#/term/'.length)) : linkFor(hash);
+    else address = hash.startsWith('#/term/') ? termFor(hash.slice('#/term/'.length)) : linkFor(hash) ?? homeAddress();
     if (address) go(address);
     else delete page.dataset.leaving;
   }

@@ -1,6 +1,8 @@
-// Keeps a page working while the browser translates it (docs/develop/site.md#page-translation).
+// Keeps a page working while the browser translates it.
 // A translator replaces, joins and reorders nodes that Yew still refers to. This script records those changes, and puts a sentence's
 // own nodes back just before the page edits it. The translator then sees new English text, and translates it again.
+//
+// So edit the DOM only with the methods that it wraps, and read data from attributes instead of visible text.
 (() => {
   'use strict';
 

@@ -44,7 +44,7 @@ test('an instance is missing once it is freed or evicted, and an image only once
 
 test('the engine still counts the fuel that published scripts and grades rely on', () => {
   const digest = createHash('sha256').update(JSON.stringify(expected)).digest('hex').slice(0, 16);
-  assert.equal(digest, 'b192931fa3eaac1b', 'see “Changing the engine” in docs/develop/script-engine.md');
+  assert.equal(digest, 'b192931fa3eaac1b', 'see “Changing the engine” in src/scripting/lib.rs');
 });
 
 /** The lines with which node.js answers. */

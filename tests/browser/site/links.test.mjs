@@ -33,7 +33,8 @@ journey('a crawl finds every topic, with no broken link and no repeated title', 
   assert.equal(count(/^algorithms\/.+/), contentFiles('algorithms').length);
   assert.equal(count(/^challenges\/.+/), contentFiles('challenges').length);
   assert.equal(count(/^teach\/.+/), contentFiles('course').length);
-  assert.equal(count(/^manual\/.+/), readdirSync(new URL('../../../docs/use/', import.meta.url)).filter((file) => file.endsWith('.md')).length);
+  const manual = ['use', 'reference'].flatMap((folder) => readdirSync(new URL(`../../../docs/${folder}/`, import.meta.url)));
+  assert.equal(count(/^manual\/.+/), manual.filter((file) => /^[a-z].*\.md$/.test(file)).length);
   assert.equal(count(/^book\/\d+\/$/), countIn('chapters', /^topics = /gm));
   assert.ok(count(/^book\/\d+\/.+/) >= countIn('chapters', /\bterm = /g));
 });

@@ -33,7 +33,7 @@ test('the footer leads to the notices of what the site includes, without the bui
   assert.doesNotMatch(text, /^(esbuild|proptest|syn|clap) \d/m);
 });
 
-const KINDS = ['', 'book/', 'book/1/', 'book/1/takeaways/', 'book/2/', 'book/1/latency/#embed', 'book/4/', 'algorithms/raft/', 'examples/', 'examples/replaced-entry/', 'examples/sync-or-async/', 'glossary/paxos/', 'challenges/', `challenges/${LEVELS.at(-1)}/`, 'exercises/', 'exercises/node-api/', 'glossary/', 'glossary/quorum/', 'teach/', 'teach/consensus/', 'manual/', 'manual/the-lab/', 'manual/embed/', 'offline.html'];
+const KINDS = ['', 'book/', 'book/1/', 'book/1/takeaways/', 'book/2/', 'book/1/latency/#embed', 'book/4/', 'algorithms/raft/', 'examples/', 'examples/replaced-entry/', 'examples/sync-or-async/', 'glossary/paxos/', 'challenges/', `challenges/${LEVELS.at(-1)}/`, 'exercises/', 'exercises/node-api/', 'glossary/', 'glossary/quorum/', 'teach/', 'teach/consensus/', 'manual/', 'manual/the-lab/', 'manual/publish/', 'offline.html'];
 
 for (const [screen, options] of sample('devices', [['a laptop', {}], ['a dark phone', { viewport: { width: 360, height: 740 }, touch: true, colorScheme: 'dark' }]], ([, { touch }]) => touch)) {
   test(`each kind of page is accessible on ${screen}`, async (t) => {
@@ -61,14 +61,14 @@ test('the lab’s menu and the search lead to the manual, which fits a phone and
   assert.deepEqual(await page.locator('.table').evaluateAll((tables) => tables.filter((table) => table.scrollWidth > table.clientWidth).length), 0);
   await page.getByRole('searchbox').fill('embed in moodle');
   await page.locator('.site-results a', { hasText: 'Manual' }).first().tap();
-  await page.waitForURL(`${server.url}manual/embed/#moodle`);
+  await page.waitForURL(`${server.url}manual/publish/#embed-in-moodle-canvas-or-mkdocs`);
   assertClean(page);
   await closePage(page);
 });
 
 test('a link to a section that has moved to another page of the manual leads there', async () => {
   const page = await openPage(browser, `${server.url}manual/`);
-  for (const [old, id, anchor] of [['the-lab', 'lab-reference', 'undo'], ['scenario-file', 'scenario-clients', 'clients'], ['protocols', 'other-protocols', 'paxos-name--paxos']]) {
+  for (const [old, id, anchor] of [['the-lab', 'lab-reference', 'the-meters'], ['scenario-file', 'scenario-fields', 'clients'], ['other-protocols', 'protocols', 'paxos-name--paxos']]) {
     await page.goto(`${server.url}manual/${old}/#${anchor}`, { waitUntil: 'commit' });
     await page.waitForSelector(`#${anchor}:target`);
     assert.equal(page.url(), `${server.url}manual/${id}/#${anchor}`);

@@ -30,7 +30,7 @@ export function machine(programs) {
   const home = mkdtempSync(join(scratch, 'home-'));
   const [bin, checkout] = [join(home, 'bin'), join(home, 'projects/Ada’s net split')];
   writePrograms(bin, { 'apt-get': 'exit 1', ...programs });
-  const parts = ['.ci', '.github', 'Cargo.lock', 'Cargo.toml', 'LICENSE-APACHE', 'LICENSE-MIT', 'Makefile', 'docs/README.md', 'docs/use', 'src', 'static', 'index.html', 'tests/support', 'tests/wasm',
+  const parts = ['.ci', '.github', 'Cargo.lock', 'Cargo.toml', 'LICENSE-APACHE', 'LICENSE-MIT', 'Makefile', 'docs/README.md', 'docs/use', 'docs/reference', 'src', 'static', 'index.html', 'tests/support', 'tests/wasm',
     'tests/browser/package-lock.json', 'tests/real-systems/package-lock.json'];
   // Nothing is compiled, and copying the Rust files would take most of a test's time.
   const filter = (path) => !path.endsWith('.rs');

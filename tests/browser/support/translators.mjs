@@ -1,5 +1,13 @@
-// Imitates how Chrome's, Firefox's and Safari's translators change the DOM. docs/develop/site.md#page-translation names the sources.
+// Imitates how Chrome's, Firefox's and Safari's translators change the DOM.
 // The “language” is English with 40% more letters, all of them ç, so a test can still read it.
+//
+// | browser | change to the DOM | source |
+// |---|---|---|
+// | Chrome | inserts a `<font>` before a text node, and removes the text node | [observations by React's users](https://github.com/react/react/issues/11538) |
+// | Firefox | sets the root's `lang`, detaches a sentence's children, and appends them in the translation's order. It reuses text nodes, drops spare ones, and may copy elements. It also translates SVG text | `updateElement` in Firefox's `translations-document.sys.mjs` |
+// | Safari | replaces rendered text nodes with new ones, and skips hidden text | WebKit's `TextManipulationController.cpp` |
+//
+// Edge's way of translating, and right-to-left languages, aren't imitated.
 
 /** These get every kind of page. Safari differs mainly in how a page detects it, so it has one test of its own. */
 export const TRANSLATORS = ['Chrome', 'Firefox'];

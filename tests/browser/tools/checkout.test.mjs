@@ -102,7 +102,7 @@ test('a damaged download of Node is not used, and the set-up says what it needs'
 
 test('the documents and the package name the Node that the set-up asks for', () => {
   assert.equal(JSON.parse(read('tests/browser/package.json')).engines.node, `>=${OLDEST}`);
-  for (const path of ['README.md', 'docs/develop/build.md']) assert.equal(/Node ([\d.]+) or newer/.exec(read(path))?.[1], OLDEST, path);
+  for (const path of ['README.md', 'docs/develop/build-and-test.md']) assert.equal(/Node ([\d.]+) or newer/.exec(read(path))?.[1], OLDEST, path);
 });
 
 test('the set-up takes Trunk from conda-forge, else from the PATH, and says so if there is none', () => {

@@ -35,7 +35,7 @@ const FILES = {
  */
 async function startLive(t, changes = {}, env = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-live-'));
-  for (const part of ['src', 'static', 'docs/use']) mkdirSync(join(folder, part), { recursive: true });
+  for (const part of ['src', 'static', 'docs/use', 'docs/reference']) mkdirSync(join(folder, part), { recursive: true });
   const write = (/** @type {string} */ name, /** @type {string} */ text) => writeFileSync(join(folder, name), text);
   for (const [name, text] of Object.entries({ ...FILES, ...changes })) write(name, text);
   chmodSync(join(folder, 'make'), 0o755);

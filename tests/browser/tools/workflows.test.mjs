@@ -1,7 +1,9 @@
-// The GitHub workflows can't run here, so this only reads them.
+// The GitHub workflows can't run here, so this only reads them, and runs their scripts.
 
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 
 import { test } from '../support/tiers.mjs';
 
@@ -12,4 +14,11 @@ test('every job that builds installs the tested tools first', () => {
     assert.ok(jobs.length > 0, name);
     for (const steps of jobs) assert.match(steps, /uses: \.\/\.github\/actions\/tools$/m, name);
   }
+});
+
+test('a release is refused unless its tag names the command’s version', () => {
+  const check = (tag) => spawnSync(fileURLToPath(new URL('../../../.ci/check-tag', import.meta.url)), [tag], { encoding: 'utf8' });
+  const version = /^name = "netsplit-cli"\nversion = "(.+)"/m.exec(readFileSync(new URL('../../../Cargo.lock', import.meta.url), 'utf8'))[1];
+  assert.deepEqual([`v${version}`, version, 'v0.0.0'].map((tag) => check(tag).status), [0, 1, 1]);
+  assert.match(check('v0.0.0').stderr, new RegExp(`expected 'v${version}'`));
 });

@@ -1,10 +1,6 @@
-//! The protocol that `docs/develop/add-a-protocol.md` walks through. These tests run it through the simulator and the
-//! checkers, and compare the page's code blocks with its source files.
+//! The protocol that `docs/develop/extend.md` starts from. These tests run it through the simulator and the checkers.
 
 mod write_all;
-
-use std::fs;
-use std::path::Path;
 
 use netsplit_checkers::Verdict;
 use netsplit_protocols::Entry;
@@ -86,21 +82,5 @@ fn a_write_takes_two_messages_for_each_node() {
     for nodes in [1, 3, 5] {
         let measured = message_cost::measure(&ENTRY[0], nodes, &[]).expect("the defaults are valid");
         assert_eq!(measured.counted(Counted::Client), f64::from(2 * nodes), "{nodes} nodes");
-    }
-}
-
-/// A block opens with "```rust source=FILE". The blocks of a file, joined by empty lines, must be the whole file.
-#[test]
-fn the_manual_shows_the_whole_example() {
-    let manual = include_str!("../../../docs/develop/add-a-protocol.md");
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("protocols/tutorial/write_all");
-    for entry in fs::read_dir(folder).expect("the folder can be read") {
-        let entry = entry.expect("the entry can be read");
-        let file = format!("write_all/{}", entry.file_name().display());
-        let source = fs::read_to_string(entry.path()).expect("the file can be read");
-        let fence = format!("```rust source={file}\n");
-        let blocks: Vec<&str> =
-            manual.split(&fence).skip(1).filter_map(|rest| rest.split("```").next()).collect();
-        assert_eq!(blocks.join("\n"), source, "the manual's copy of {file} differs");
     }
 }

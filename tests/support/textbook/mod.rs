@@ -2,6 +2,19 @@
 //!
 //! The other tests check that a number comes from the run. These check that it is the right number. The predictions use only
 //! reachability, quorum sizes and distances, and neither a protocol's `Contract` nor the simulator's routing.
+//!
+//! The predictions make these exceptions:
+//!
+//! | exception | reason |
+//! |---|---|
+//! | A client without a link to the node that responds isn't served | Nodes don't relay responses. |
+//! | A leaderless mode with `retries` may be stale, or lose a write | A resent write gets a second timestamp. |
+//! | A Raft or ABD read may take two round trips | It waits for the previous batch, or writes the value back. |
+//! | A shard's request may pass through any replica | A node without the shard doesn't know its leader. |
+//! | Reads may stay stale after a failover has been repaired | A lost write is missing until its key is written again. |
+//! | A mode with failover may be 25% slower than a stronger one without | Its heartbeats take service time. |
+//! | Two modes whose writes stall may serve closed-loop clients differently | Such clients send only a few requests. |
+//! | The table loses up to 35% of the requests that need a recovery | Its window includes the timeouts and the election. |
 
 mod case;
 pub mod lossy;

@@ -1,4 +1,4 @@
-//! `netsplit run --explain`: prints the trace of one operation. `docs/use/follow-a-request.md` describes the JSON.
+//! `netsplit run --explain`: prints the trace of one operation. `docs/use/interfaces.md` describes the JSON.
 
 use netsplit_scenario::describe::{self, Names, units};
 use netsplit_scenario::request_trace::words::Words;

@@ -105,7 +105,7 @@ impl Map<'_> {
         }
         let commands = &run.session.about().commands;
         let action = if matches!(run.session.profile().coordinator, Coordinator::ElectedLeader) {
-            // Such a protocol lists its leadership transfer last: see `docs/develop/add-a-protocol.md`.
+            // Such a protocol lists its leadership transfer last.
             Action::Command(leader, commands.iter().rposition(|one| one.target)? as u8, Some(id))
         } else {
             // A backup that joins later is a read replica, which can only be promoted by force.

@@ -1,4 +1,4 @@
-//! Follows each experiment's instruction, and checks its claims. docs/author/write-an-experiment.md has the format.
+//! Follows each experiment's instruction, and checks its claims. docs/author/other-content.md has the format.
 
 use std::path::Path;
 

@@ -1,4 +1,4 @@
-//! The length of links. `--nocapture` prints the numbers of `docs/develop/links.md`.
+//! The length of links. `--nocapture` prints them.
 
 use netsplit_scenario::link;
 use netsplit_scenario::model::cities::CITIES;

@@ -68,7 +68,7 @@ mod tests {
 
     #[test]
     fn the_manual_shows_every_snippet_as_it_is() {
-        let manual = include_str!("../../../../docs/use/embed.md");
+        let manual = include_str!("../../../../docs/use/publish.md");
         for host in Host::ALL {
             let snippet = host.snippet("https://your.host/book/1/latency/?embed", "Latency");
             for text in host.file().into_iter().chain([snippet]) {

@@ -1,5 +1,5 @@
 //! The book's chapters. A chapter is a numbered folder in `static/chapters`, with a `chapter.toml` and its scenes.
-//! `docs/author/add-a-chapter.md` describes it.
+//! `docs/author/other-content.md` describes it.
 
 mod main_path;
 mod read;

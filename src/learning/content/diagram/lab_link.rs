@@ -1,5 +1,17 @@
 //! Writes and reads the diagram's settings in the suffix of a link to the lab, such as `lanes=Ada,Cairo&words=v1:Friday`.
-//! Scenes write them for “Open in the lab”, and the lab for Share. `docs/develop/links.md` lists the parts.
+//! Scenes write them for “Open in the lab”, and the lab for Share. Lists are separated by commas, and their items are percent-encoded.
+//!
+//! | part | shows |
+//! |---|---|
+//! | `window=0,285` | this span of time, in milliseconds. Without it, the window follows the playhead |
+//! | `lanes=Ada,Cairo`, `hide-lanes=c1` | these lanes first; not these lanes |
+//! | `hide=Accepted`, `senders=Ada` | no messages of these kinds; only the messages from these lanes |
+//! | `words=v1:Friday` | these replacements in labels: at most 32, of up to 60 characters |
+//! | `timestamps=vector`, `bands=events`, `state=logs`, `clocks=Ada` | the same as a scene's fields with these names |
+//! | `colours=Ada,,Chie` | these clients in the palette's first colours |
+//! | `heartbeats`, `no-ticks` | heartbeats as arrows; no ticks for hidden heartbeats |
+//! | `no-repeats`, `no-details` | no resent messages; labels without their parentheses |
+//! | `timers`, `cards`, `omitted` | timers; each node's state card; hidden messages as faint arrows |
 
 use netsplit_diagram::state_picture::StatePicture;
 use netsplit_diagram::timestamps::Timestamps;

@@ -1,4 +1,4 @@
-//! Takes the measures of a diagram scene's run. `docs/author/write-a-diagram-scene.md` lists those that only these scenes have.
+//! Takes the measures of a diagram scene's run. `docs/author/scene-reference.md` lists those that only these scenes have.
 
 use netsplit_checkers::models::sequential;
 use netsplit_checkers::{Input, Observations, Verdict};

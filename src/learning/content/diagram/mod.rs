@@ -1,4 +1,4 @@
-//! Plays scenes on the editable space-time diagram. `docs/author/write-a-diagram-scene.md` describes their files.
+//! Plays scenes on the editable space-time diagram. `docs/author/scene-reference.md` describes their files.
 //!
 //! | module | purpose |
 //! |---|---|

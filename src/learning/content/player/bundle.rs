@@ -26,7 +26,7 @@ pub static START_PAGE: Bundle = Bundle {
 pub static COURSE: Bundle =
     Bundle { module: "netsplit-course", protocols: netsplit_protocols::ALL, drawings: chapter1::DRAWINGS };
 
-/// The course's program has the drawings of all of these. Authors add their chapters here (`docs/author/add-a-chapter.md`).
+/// The course's program has the drawings of all of these. Authors add their chapters here (`docs/author/other-content.md`).
 static ALL: &[&Bundle] = &[&COURSE];
 
 pub fn all_drawings() -> Vec<&'static Drawing> {

@@ -1,5 +1,9 @@
 //! A reader's way through a scene on its own page. It keeps the presses, so that it can go a step back, resume after a
 //! reload, or open from a link, by replaying them.
+//!
+//! A link skips predictions and the end card, so it adds nothing to its recipient's progress. It ends with a checksum of the scene's
+//! edition, the presses, the beat that they reach, and whether its goal is met. So it survives a rewording, but not a different step. A
+//! refused link is compared with the beats of the scene's `earlier` editions.
 
 use std::rc::Rc;
 

@@ -2,7 +2,7 @@
 //!
 //! A run is a scenario file, and its id is the file's name without `.toml`. Ids are looked up first in a folder's own
 //! `runs`, and then in the shared store: the `runs` next to that folder, with all its subfolders. The shared store of
-//! the site is `static/runs` (`docs/author/write-a-run.md`).
+//! the site is `static/runs` (`docs/author/other-content.md`).
 
 mod moment;
 mod variant;

@@ -1,4 +1,4 @@
-//! Plays scenes in which the reader moves one slider, and each stop is a run. `docs/author/write-a-slider-scene.md` describes their files.
+//! Plays scenes in which the reader moves one slider, and each stop is a run. `docs/author/scene-reference.md` describes their files.
 //!
 //! | module | purpose |
 //! |---|---|

@@ -258,7 +258,7 @@ fn the_first_scene_overloads_one_server_and_shows_plots_only_after_the_answer() 
 
 #[test]
 fn a_mistake_is_reported_with_its_line_and_field() {
-    let manual = include_str!("../../../../docs/author/write-a-slider-scene.md");
+    let manual = include_str!("../../../../docs/author/write-a-scene.md");
     let good = manual
         .split("30-cores.toml\n")
         .nth(1)

@@ -1,7 +1,7 @@
 //! The index: what a word of the field means in one sentence, what it is taken for, and where to see it happen.
 //!
 //! People write it in `static/terms`: each file there is a topic with its terms, and `static/runs` has the runs that
-//! show them (`docs/author/write-a-term.md`). [`pack()`] plays each run to its moment, holds it to what is claimed of it, and
+//! show them (`docs/author/other-content.md`). [`pack()`] plays each run to its moment, holds it to what is claimed of it, and
 //! makes it a link, so that the page only has to show it. [`crate::search`] finds terms by what people type. Texts elsewhere lead to
 //! a term by any name that it has here ([`linked()`]).
 

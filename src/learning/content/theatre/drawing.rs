@@ -1,7 +1,7 @@
 //! What a drawing declares about itself: its name, its room in the picture, the facts that it needs and its styles.
 //!
 //! The player, the recorder and the site read these declarations, and know no drawing by name. See
-//! `docs/develop/add-a-drawing.md`.
+//! `docs/develop/extend.md`.
 
 use std::fmt;
 

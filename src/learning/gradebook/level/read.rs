@@ -1,4 +1,4 @@
-//! Reads a level's file. `docs/author/write-a-level.md` describes the fields.
+//! Reads a level's file. `docs/author/other-content.md` describes the fields.
 
 use netsplit_scenario::claims::condition::Condition;
 use netsplit_scenario::format::fields::{Fields, Reader, number, whole};

@@ -61,8 +61,11 @@ fn from_level_four_on_at_most_one_guess_in_five_wins() {
 
 #[test]
 fn a_mistake_in_a_file_is_reported_with_its_line() {
-    let manual = include_str!("../../../../docs/author/write-a-level.md");
-    let source = manual.split("```").find_map(|block| block.strip_prefix("toml\n")).expect("an example");
+    let manual = include_str!("../../../../docs/author/other-content.md");
+    let source = manual
+        .split("```")
+        .find_map(|block| block.strip_prefix("toml file=static/challenges/14-shop.toml\n"))
+        .expect("an example");
     let problem = |source: &str| match read("01-shop.toml", source) {
         Ok(level) => level.check().err().map(|error| error.problem),
         Err(problems) => problems.into_iter().next(),

@@ -1,5 +1,9 @@
 //! The titles of the columns that matter, in lower case. Course sites translate their titles, so German, French and Spanish are
 //! included.
+//!
+//! Moodle's translated titles, and the headers of Canvas's New Quizzes, Google Forms and Microsoft Forms, come from exports in other
+//! public projects. The translated titles of times, attempts, groups and forms' addresses haven't been checked against a real export. A
+//! title that is wrong is treated like one in an unknown language.
 
 pub(super) type Titles = &'static [&'static str];
 

@@ -1,4 +1,4 @@
-//! The three rules of `docs/develop/gradebook.md`, on random classes with misleading file names and questions.
+//! The three rules of `lib.rs`, on random classes with misleading file names and questions.
 
 use proptest::collection::vec;
 use proptest::sample::select;

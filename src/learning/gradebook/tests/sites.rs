@@ -1,4 +1,4 @@
-//! Each site's export comes back in the form that its importer requires. `docs/develop/gradebook.md` has the sources.
+//! Each site's export comes back in the form that its importer requires. `output.rs` has the sources.
 
 use super::*;
 

@@ -29,7 +29,7 @@ const MOST_WORDS: usize = 25;
 const MOST_ARROWS: usize = 14;
 
 fn example() -> &'static str {
-    let (_, rest) = include_str!("../../../../../docs/author/write-a-diagram-scene.md")
+    let (_, rest) = include_str!("../../../../../docs/author/write-a-scene.md")
         .split_once("late-news.toml\n")
         .expect("it is shown");
     rest.split("```").next().expect("it ends")

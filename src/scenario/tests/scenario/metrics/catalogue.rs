@@ -10,7 +10,7 @@ fn every_metric_of_a_run_is_known_before_it_starts() {
     let goldens = std::fs::read_dir(format!("{folder}/goldens")).expect("the folder").flatten();
     let mut paths: Vec<_> = goldens.map(|entry| entry.path()).collect();
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "toml"));
-    paths.push(format!("{folder}/formats/everything.toml").into());
+    paths.push(format!("{folder}/manual/reference/everything.toml").into());
     let mut appeared_later = 0;
     for path in paths {
         let scenario = text::parse(&std::fs::read_to_string(&path).expect("text")).expect("valid");
