@@ -57,6 +57,7 @@ pub use invisible::hidden_character;
 pub use json::json_mistake;
 pub use several::{FileProblem, open_all};
 pub(crate) use spelling::Spelling;
+pub use table::names::usual_columns;
 pub use table::{Columns, Sought};
 pub use tidy::tidy;
 pub use time_unit::TimeUnit;

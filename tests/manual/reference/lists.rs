@@ -1,5 +1,8 @@
-//! The checks, the topics of practice questions, and the goals of assignments.
+//! The checks, the columns of a history, the topics of practice questions, and the goals of assignments.
 
+use std::collections::BTreeSet;
+
+use netsplit_checkers::formats::usual_columns;
 use netsplit_checkers::models::{MODELS, model};
 use netsplit_checkers::{ALL, Checker, milestones, of_runs};
 use netsplit_gradebook::assignment::goals;
@@ -24,14 +27,19 @@ pub(super) fn models() -> String {
             "Clients can't see these properties, so only a run of Paxos, the lock or broadcast has them.",
             &table(["name", "guarantee"], milestones::CHECKERS.iter().map(row)),
         ),
+        section(
+            "Columns of a history",
+            "These names are recognised in a table or in JSON, also with a suffix such as `_time` or `_id`. `--columns` uses the first one.",
+            &table(["column", "usual names"], usual_columns().map(|(what, all)| [what.to_owned(), names(all.iter().copied())])),
+        ),
     ]
     .concat()
 }
 
 pub(super) fn topics_and_goals() -> String {
     let topics = netsplit_practice::KINDS.iter().map(|kind| {
-        let chapters: Vec<String> = kind.chapters().map(|chapter| chapter.to_string()).collect();
-        [format!("`{}`", kind.id), kind.title.to_owned(), chapters.join(", ")]
+        let chapters: BTreeSet<String> = kind.chapters().map(|chapter| chapter.to_string()).collect();
+        [format!("`{}`", kind.id), kind.title.to_owned(), Vec::from_iter(chapters).join(", ")]
     });
     let goals = goals::KINDS.iter().map(|kind| {
         let limit =

@@ -24,6 +24,8 @@ sites = [{ name = "SITE", latitude = 0, longitude = 0 }]
 nodes = [{ name = "NODE", site = "SITE" }]
 clients = [{ name = "CLIENT", site = "SITE" }]
 script = [{ at = "500ms", action = "crash", node = "NODE" }, { at = "900ms", action = "restart", node = "NODE" }]"#;
+/// These kinds have the same metrics as `read` or `scan`.
+const LIKE_ANOTHER: [&str; 8] = ["write", "delete", "cas", "add", "insert", "remove", "query_all", "pair"];
 
 pub(super) fn page() -> String {
     let session = |source| Session::new(text::parse(source).expect("it is valid")).expect("it starts");
@@ -52,12 +54,13 @@ pub(super) fn page() -> String {
 /// Neighbours with the same meaning, such as percentiles, share a row.
 fn rows(metrics: &[Metric]) -> String {
     let is_repeated = |name: &str| {
-        name.contains(".other") || ["write.", "query_all.", "pair."].iter().any(|kind| name.starts_with(kind))
+        name.contains(".other") || name.split_once('.').is_some_and(|(kind, _)| LIKE_ANOTHER.contains(&kind))
     };
     let metrics: Vec<&Metric> = metrics.iter().filter(|metric| !is_repeated(&metric.name)).collect();
     let row = |same: &[&Metric]| {
         let names: Vec<String> = same.iter().map(|metric| format!("`{}`", metric.name)).collect();
-        [names.join(", "), same[0].unit.replace("share", "fraction"), same[0].meaning.to_owned()]
+        let title = if let [only] = same { format!("{}. ", only.title) } else { String::new() };
+        [names.join(", "), same[0].unit.replace("share", "fraction"), format!("{title}{}.", same[0].meaning)]
     };
     table(
         ["name", "unit", "meaning"],

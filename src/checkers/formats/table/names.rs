@@ -65,6 +65,11 @@ pub(super) const REQUESTS: [&str; 6] = ["request", "req", "op", "operation", "ca
 /// Names that mean something only together with their parent's, as in `client.id` or `request.time`.
 pub(super) const GENERIC: [&str; 7] = ["id", "name", "time", "at", "ns", "us", "ms"];
 
+/// Each column's description and its usual names, for the manual.
+pub fn usual_columns() -> impl Iterator<Item = (&'static str, &'static [&'static str])> {
+    USUAL.into_iter().map(|(_, description, names)| (description, names))
+}
+
 /// The names that a sum may have inside a response.
 pub(in crate::formats) fn nested_sums() -> impl Iterator<Item = &'static str> {
     ["value"].into_iter().chain(SUMS).chain(COUNTS)

@@ -25,7 +25,7 @@ texts! {
     RECOVERED_MEANS = "The availability without earlier requests of the clients that are served again";
     WEIGHTED_FRESH = "Fresh reads, every client weighted equally";
     weighted(kind) = "{kind} sent in the window that succeed within 1 s";
-    WEIGHTED_MEANS = "Every client has the same weight, and its reads and writes have their configured shares";
+    WEIGHTED_MEANS = "The fraction of requests that succeeded within a second, as in the lab’s meter. Every client has the same weight, and its reads and writes have their configured shares";
     REQUESTS = "Requests";
     WRITES = "Writes";
     READS = "Reads";

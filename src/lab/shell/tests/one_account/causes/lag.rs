@@ -24,7 +24,7 @@ pub(super) fn was_dropped(run: &Run, write: &Operation, replica: NodeId, until: 
         caused.extend(is_caused.then_some(id));
         match event.kind {
             EventKind::Visible { node, op, .. } if op == write.id => {
-                _ = origin.get_or_insert(Endpoint::from(node))
+                origin.get_or_insert(Endpoint::from(node));
             }
             EventKind::Dropped { from, to, why, .. } if to == replica.into() && from.node().is_some() => {
                 return is_caused || why != DropCause::Loss && origin == Some(from);

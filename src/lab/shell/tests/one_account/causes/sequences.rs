@@ -125,7 +125,7 @@ impl User<'_> {
         let [node, other] = [NodeId(0), NodeId(1 + self.random.below(2) as u16)];
         if self.random.chance(0.6) {
             self.does(&format!("click {node:?}–{other:?}"), |lab| {
-                lab.toggle_link(node.into(), other.into())
+                lab.toggle_link(node.into(), other.into());
             });
             self.wait(500);
             self.add(Newcomer::Node);
@@ -163,7 +163,7 @@ impl User<'_> {
         let any = pick(&mut self.random, &places);
         let x = 2.0 + pick(&mut self.random, &[east, east, any]);
         self.does(&format!("stroke at {x:.0}"), |lab| {
-            drag(lab, None, Point::new(x, 2.0), Point::new(x, 538.0))
+            drag(lab, None, Point::new(x, 2.0), Point::new(x, 538.0));
         });
         self.watch_for(3_000, true);
         self.repair();
