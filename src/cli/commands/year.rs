@@ -14,7 +14,7 @@ pub(crate) struct YearOptions {
     /// The scenario: a file or a link.
     #[arg(value_name = "FILE|LINK")]
     source: String,
-    /// The percentage of the time that each node is up.
+    /// How much of the time each node is up.
     #[arg(long, value_name = "PERCENT", default_value = "90", value_parser = percentage)]
     uptime: f64,
     /// Print JSON.

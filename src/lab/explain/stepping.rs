@@ -83,7 +83,8 @@ impl Explain {
             steps.clear();
         }
         let run = &mut workspace.runs[side];
-        finding.add_steps(run, steps, present);
+        let known = finding.subject.and_then(|subject| super::why::moment_of(run, subject));
+        finding.add_steps(run, steps, known, present);
         finding.earlier = self.story.earlier(finding.steps.first().map_or(Time::ZERO, |first| first.at));
         if has_incident {
             finding.pauses = pause::bars(&run.pauses_since(since), &finding.steps);

@@ -17,7 +17,7 @@ use netsplit_test_seeds::scaled;
 
 use crate::Lab;
 use crate::explain::finding::bars::Look;
-use crate::explain::why::necessity::Necessity;
+use crate::explain::finding::evidence::Necessity;
 use crate::map::health::tests::running;
 use crate::map::round_trip::tests::drag_tokyo;
 use crate::shell::tests::driver::Driver;

@@ -71,7 +71,7 @@ for (const file of scenes) {
       await onEach(OTHER_SCREENS, page, problems, `stop ${presses}`, () => offScreen(page));
     });
     await onEach(screensOf(file), page, problems, 'end card', check);
-    assert.match(await page.getAttribute('#open-in-lab', 'href'), /lab\/#\/lab\/3\./);
+    assert.match(await page.getAttribute('#open-in-lab', 'href'), /lab\/#\/(lab\/3\.|experiment\/)/);
     assertClean(page);
     await closePage(page);
     assert.deepEqual(problems, []);

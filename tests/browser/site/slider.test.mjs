@@ -21,7 +21,7 @@ async function predict(scene, answer, options) {
   return page;
 }
 
-journey('a drag changes the picture, the readings and the caption together, and the stop survives a reload and opens in the lab', async () => {
+journey('a drag changes the picture, the readings and the caption together, and the stop survives a reload, and the scene leads to its experiment', async () => {
   const page = await predict('coordination-overhead', 'About 800');
   await says(page, '“About 350”');
   await expect(page.locator('.sv-server')).toHaveCount(8);
@@ -42,7 +42,7 @@ journey('a drag changes the picture, the readings and the caption together, and 
   await assertGood(page, '#front');
   await page.click('.sl-legend a');
   await page.waitForSelector('[data-run-hash][data-replaying="false"]');
-  await expect(page.locator('body')).toContainText('all the data: 2');
+  await expect(page.getByRole('textbox', { name: 'Name this run' })).toHaveValue('What do more nodes cost?');
   assertClean(page);
   await closePage(page);
 });

@@ -51,14 +51,14 @@ test('the ends of a cable can be dragged', async () => {
 });
 
 test('a request in a scene’s run is answered without pressing Play', async () => {
-  const page = await openPage(site.browser, `${site.url}1/latency/`, { newcomer: true });
+  const page = await openPage(site.browser, `${site.url}1/eventual-consistency/`, { newcomer: true });
   await finish(page);
   await page.click('#open-in-lab');
   await page.waitForSelector('[data-client="Ada"][aria-label*="bought it"]');
   await settled(page);
-  await page.click('[data-client="Bo"]');
+  await page.click('[data-client="Chie"]');
   await page.locator('.menu').getByRole('button', { name: 'Look at seat' }).click();
-  await page.waitForSelector('[data-client="Bo"][aria-label*="saw it sold"]');
+  await page.waitForSelector('[data-client="Chie"][aria-label*="saw it"]');
   await closePage(page);
 });
 

@@ -28,12 +28,12 @@ fn slide(lab: &mut Lab, position: &str) {
 #[test]
 fn the_first_screen_hides_the_load_until_it_is_asked_for() {
     let (mut lab, controls, meters) = shown(page("#/example/three-cities"), "closed");
-    assert_eq!((&*controls, &*meters), ("load watch-key add-node", "latency consistency availability"));
+    assert_eq!((&*controls, &*meters), ("load year watch-key add-node", "latency consistency availability"));
     load::toggle(&mut lab.workspace);
     play(&mut lab, 170);
     slide(&mut lab, "6");
     let (lab, controls, meters) = shown(lab, "open");
-    assert_eq!(controls, "load load-rate load-keys watch-key add-node");
+    assert_eq!(controls, "load load-rate load-keys year watch-key add-node");
     assert_eq!(meters, "throughput latency consistency availability");
     let (_, meters) = picture(lab, "meters");
     assert!(meters.contains("data-capacity=\"unlimited\""));
@@ -47,7 +47,7 @@ fn a_hot_shard_has_a_red_bar_and_a_split_button() {
     slide(&mut lab, "7");
     slide(&mut lab, "11");
     let (mut lab, controls, meters) = shown(lab, "hot");
-    assert_eq!(controls, "load load-rate load-keys watch-key split-hot add-node");
+    assert_eq!(controls, "load load-rate load-keys year watch-key split-hot add-node");
     assert_eq!(meters, "throughput latency consistency availability");
     lab.dispatch(To::Each, &|lab, side| lab.add(side, Newcomer::Node, &Place::Anywhere));
     settle(&mut lab);

@@ -2,8 +2,7 @@
 
 use netsplit_lab::explain::finding::Finding;
 use netsplit_lab::explain::finding::bars::{Bar, Look};
-use netsplit_lab::explain::why::log_divergence::{Entry, LogDivergence};
-use netsplit_lab::explain::why::lost_writes::LostWrites;
+use netsplit_lab::explain::finding::evidence::{Entry, LogDivergence, LostWrites};
 use netsplit_lab::state::run::Run;
 
 use super::texts;

@@ -329,7 +329,8 @@ fn the_menu_of_examples_has_headings_and_selects_the_open_example() {
     assert_eq!(value(group, "label"), "Sharding");
     let selected: Vec<&str> = tags(group, "selected").iter().map(|tag| value(tag, "value")).collect();
     assert_eq!(selected, [examples::place_of("hot-shard").to_string()]);
-    assert_eq!(tags(&top, "optgroup label=").len(), examples::menu().len());
+    let headings = tags(&top, "optgroup label=");
+    assert_eq!((value(headings[0], "label"), headings.len()), ("From the book", 1 + examples::menu().len()));
 }
 
 #[test]

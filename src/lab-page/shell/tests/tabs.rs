@@ -50,7 +50,7 @@ fn only_choosing_two_runs_starts_a_comparison_and_the_tab_then_returns_to_it() {
 #[test]
 fn early_challenges_offer_only_the_tabs_that_they_need() {
     let tabs = |hash| crate::shell::tabs::offered(&page(hash)).map(|tab| tab.title).collect::<Vec<_>>();
-    assert_eq!(tabs("#/challenge/shop"), ["State", "Guarantees"]);
-    assert_eq!(tabs("#/challenge/news"), ["State", "Guarantees", "Compare", "Settings"]);
-    assert_eq!(tabs("#/challenge/payments"), ["State", "Timeline", "Guarantees", "Compare", "Settings"]);
+    assert_eq!(tabs("#/challenge/shop"), ["State", "Results"]);
+    assert_eq!(tabs("#/challenge/news"), ["State", "Results", "Compare", "Settings"]);
+    assert_eq!(tabs("#/challenge/payments"), ["State", "Timeline", "Results", "Compare", "Settings"]);
 }

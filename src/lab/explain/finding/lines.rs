@@ -14,7 +14,7 @@ use netsplit_texts::capitalised;
 use super::step::{Fact, Step};
 use super::texts;
 use crate::design::setup::headline::listed;
-use crate::explain::story::campaigns::Round;
+use crate::explain::finding::campaigns::Round;
 use crate::results::meters::timeline::{change_title, takeover_title};
 use crate::results::status::pause::shard_names;
 use crate::state::run::Run;

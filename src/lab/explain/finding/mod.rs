@@ -4,6 +4,8 @@
 //! watched key add the steps around them. None of them words a step: `lines` and `reasons` do, so an event reads the same everywhere.
 
 pub mod bars;
+pub(crate) mod campaigns;
+pub mod evidence;
 pub(crate) mod focus;
 pub(crate) mod lines;
 pub mod pause;
@@ -16,10 +18,6 @@ use netsplit_sim::history::Outcome;
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
-use crate::explain::why::log_divergence::LogDivergence;
-use crate::explain::why::lost_writes::LostWrites;
-use crate::explain::why::moment_of;
-use crate::explain::why::necessity::Necessity;
 use crate::results::status::pause::duration;
 use crate::state::page::emphasis::plain;
 use crate::state::run::Run;
@@ -27,6 +25,7 @@ use crate::state::run::account::clients::Trouble;
 use crate::state::run::causes::cause::Cause;
 use crate::state::run::causes::{Subject, Wait};
 use bars::{Bar, Look};
+use evidence::{LogDivergence, LostWrites, Necessity};
 use pause::PauseBar;
 use step::{Fact, Step, in_order};
 
@@ -69,9 +68,16 @@ pub struct Finding {
 
 impl Finding {
     /// Makes one list of the story's steps and its own. The playhead has to be at their end, and `present` describes that moment.
-    pub(super) fn add_steps(&mut self, run: &mut Run, mut steps: Vec<Step>, present: &str) {
+    /// `known` is when the anomaly became known.
+    pub(super) fn add_steps(
+        &mut self,
+        run: &mut Run,
+        mut steps: Vec<Step>,
+        known: Option<Time>,
+        present: &str,
+    ) {
         let now = run.session.now();
-        let moment = self.subject.and_then(|subject| moment_of(run, subject)).map_or(now, |at| at.min(now));
+        let moment = known.map_or(now, |at| at.min(now));
         let is_unserved = matches!(self.subject, Some(Subject::Unserved(_)));
         let anomaly = self.subject.map(|_| self.anomaly(moment));
         // One of many unserved requests isn't worth a step in the middle of a recovery.
@@ -83,7 +89,7 @@ impl Finding {
             match steps.iter_mut().find(|step| step.covers(own)) {
                 // The story knows more about these: the other losses, the votes, or the repeats.
                 Some(Step { fact: Fact::Lost(_) | Fact::TookOver(_) | Fact::Request { .. }, .. }) => {}
-                Some(known) => *known = own.clone(),
+                Some(told) => *told = own.clone(),
                 None => steps.push(own.clone()),
             }
         }

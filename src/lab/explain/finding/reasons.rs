@@ -13,7 +13,7 @@ use netsplit_sim::trace::EventKind;
 use super::lines::whose;
 use super::step::{Fact, Step};
 use super::texts;
-use crate::explain::story::campaigns::{Campaign, Exchange, Outcome, Round, Says};
+use crate::explain::finding::campaigns::{Campaign, Exchange, Outcome, Round, Says};
 use crate::state::page::emphasis::plain;
 use crate::state::run::Run;
 use crate::state::run::causes::faults::Faults;

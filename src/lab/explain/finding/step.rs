@@ -11,7 +11,7 @@ use netsplit_sim::observe::lost_writes::Overwrite;
 use netsplit_sim::time::{Span, Time};
 
 use super::focus::Focus;
-use crate::explain::story::campaigns::Round;
+use crate::explain::finding::campaigns::Round;
 use crate::state::run::Run;
 use crate::state::run::account::clients::Trouble;
 use crate::state::run::account::pauses::Scope;

@@ -6,7 +6,7 @@ use netsplit_sim::frame::Status;
 use netsplit_sim::ids::NodeId;
 
 use super::texts;
-use crate::explain::story::campaigns::{Campaign, Exchange, Outcome, Round, Says};
+use crate::explain::finding::campaigns::{Campaign, Exchange, Outcome, Round, Says};
 use crate::explain::story::election;
 use crate::map::Map;
 use crate::map::layout::detail::Detail;

@@ -5,9 +5,9 @@ use netsplit_sim::frame::{Leaderless, NodeFrame, Status as NodeStatus};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Span;
 
-use super::campaigns::{Campaign, Exchange, Says};
 use super::record::{Record, last_heard};
 use super::texts;
+use crate::explain::finding::campaigns::{Campaign, Exchange, Says};
 use crate::map::Map;
 use crate::map::health::ReplicaState;
 use crate::map::layout::detail::Detail;

@@ -2,7 +2,6 @@
 //!
 //! Everything is derived from the run up to the playhead, so playing, scrubbing and opening a link tell the same story.
 
-pub(crate) mod campaigns;
 pub(crate) mod election;
 pub mod marks;
 mod obstacle;
@@ -21,13 +20,13 @@ use netsplit_sim::time::{Span, Time};
 
 use super::finding::lines::word;
 use super::finding::step::{Fact, Step, in_order};
+use crate::explain::finding::campaigns::{Outcome, Round};
 use crate::map::Map;
 use crate::map::picture::MapPicture;
 use crate::state::run::Run;
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
 use crate::units::SPEEDS;
-use campaigns::{Outcome, Round};
 use record::Record;
 use slow_motion::SlowMotion;
 use telling::Told;

@@ -8,7 +8,7 @@ use netsplit_sim::ids::{Endpoint, EventId, NodeId, OpId};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{DropCause, Event, EventKind};
 
-use super::campaigns::{Campaigns, Outcome, Round};
+use crate::explain::finding::campaigns::{Campaigns, Outcome, Round};
 use crate::explain::finding::step::{Fact, Step};
 use crate::state::run::Run;
 

@@ -10,8 +10,8 @@ use netsplit_sim::ids::{ClientId, EventId, Key, NodeId};
 use netsplit_sim::setup::{Failover, Home};
 use netsplit_sim::time::Time;
 
-use super::campaigns::Outcome;
 use super::record::Record;
+use crate::explain::finding::campaigns::Outcome;
 use crate::explain::finding::step::{Fact, Step};
 use crate::state::run::Run;
 use crate::state::run::account::incident::ChangeKind;

@@ -1,9 +1,9 @@
 //! Makes a finding's fault bars agree with what the replays showed.
 
-use super::necessity::Necessity;
 use super::texts;
 use crate::explain::finding::Finding;
 use crate::explain::finding::bars::Bar;
+use crate::explain::finding::evidence::Necessity;
 use crate::explain::finding::step::Fact;
 use crate::state::run::Run;
 use crate::state::run::causes::Subject;

@@ -6,6 +6,7 @@ use netsplit_sim::frame::NodeFrame;
 use netsplit_sim::ids::NodeId;
 
 use super::{Why, texts};
+use crate::explain::finding::evidence::{Entry, LogDivergence};
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
 use crate::units;
@@ -14,21 +15,6 @@ use crate::units;
 const ENTRIES: usize = 6;
 /// The maximum number of logs that are searched.
 const MAX_LOGS: usize = 4;
-
-#[derive(Clone, Debug)]
-pub struct LogDivergence {
-    pub says: String,
-    /// The log that will be overwritten, then the leader's, each with the name of its node.
-    pub logs: [(String, Vec<Entry>); 2],
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Entry {
-    pub term: Option<u64>,
-    /// A dash if it holds no value.
-    pub value: String,
-    pub is_doomed: bool,
-}
 
 impl Why {
     pub fn log_divergence(&mut self, workspace: &Workspace, side: Side) -> Option<LogDivergence> {

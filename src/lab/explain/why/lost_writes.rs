@@ -4,6 +4,7 @@ use netsplit_sim::ids::OpId;
 use netsplit_sim::time::Time;
 
 use super::texts;
+use crate::explain::finding::evidence::LostWrites;
 use crate::state::run::Run;
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
@@ -18,15 +19,6 @@ struct Loss {
     at: Option<Time>,
     why: String,
     writes: Vec<OpId>,
-}
-
-#[derive(Clone, Debug)]
-pub struct LostWrites {
-    /// Such as `18 writes will be lost`.
-    pub title: String,
-    pub count: usize,
-    /// Each reason, latest first, with the writes that each client lost to it.
-    pub list: Vec<(String, Vec<(String, String)>)>,
 }
 
 /// How many acknowledged writes are lost or will be. If there are none, how many were overwritten.

@@ -6,7 +6,7 @@ mod blame;
 pub mod log_divergence;
 mod loss;
 pub mod lost_writes;
-pub(crate) mod necessity;
+mod necessity;
 mod shard;
 mod stale;
 mod symptom;
@@ -23,10 +23,11 @@ use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
 use super::finding::{Finding, bars, lines};
+use crate::explain::finding::evidence::Necessity;
 use crate::state::run::Run;
 use crate::state::run::causes::Subject;
 use crate::state::run::side::{PerSide, Side};
-use necessity::{Necessity, necessity};
+use necessity::necessity;
 use symptom::Symptom;
 pub(crate) use violation::GUARANTEES;
 

@@ -5,39 +5,11 @@ use netsplit_scenario::Scenario;
 use netsplit_sim::time::Time;
 
 use super::symptom::{EVENTS, Symptom};
+use crate::explain::finding::evidence::Necessity;
 use crate::state::run::Run;
 
 /// With more faults than this, only the replay without all of them is tried.
 const FAULTS: usize = 10;
-
-/// Steps are indices into the script.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Necessity {
-    /// The script has no fault before the anomaly.
-    NoFault,
-    /// The anomaly also happens in a replay without any faults.
-    Anyway,
-    /// These steps cause it without the other faults, and none of them can be left out.
-    Each(Vec<usize>),
-    /// These steps cause it without the other faults, and it still happens if any single fault is left out.
-    Together(Vec<usize>),
-    /// The run is too long to replay several times.
-    #[default]
-    Unknown,
-}
-
-impl Necessity {
-    pub(crate) fn blamed(&self) -> &[usize] {
-        match self {
-            Self::Each(steps) | Self::Together(steps) => steps,
-            Self::NoFault | Self::Anyway | Self::Unknown => &[],
-        }
-    }
-
-    pub(super) fn is_faultless(&self) -> bool {
-        matches!(self, Self::NoFault | Self::Anyway)
-    }
-}
 
 /// `until` is the moment when the anomaly became known.
 pub(super) fn necessity(run: &Run, symptom: Symptom, until: Time) -> Necessity {

@@ -9,11 +9,11 @@ use netsplit_sim::protocol::Promise;
 use netsplit_sim::trace::DropCause;
 
 use super::loss::explain_loss;
-use super::necessity::Necessity;
 use super::timestamps::explain_inversion;
 use super::{texts, violation_of};
 use crate::explain::finding::Finding;
 use crate::explain::finding::bars::{Bar, Look};
+use crate::explain::finding::evidence::Necessity;
 use crate::explain::finding::step::{Fact, Step};
 use crate::state::run::Run;
 use crate::state::run::causes::cause::Cause;

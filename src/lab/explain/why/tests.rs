@@ -14,11 +14,11 @@ use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Time;
 
-use super::necessity::Necessity;
 use super::{Subject, witness};
 use crate::Lab;
 use crate::explain::finding::Finding;
 use crate::explain::finding::bars::Look;
+use crate::explain::finding::evidence::Necessity;
 use crate::explain::stepper::Start;
 use crate::explain::stepper::tests::{explanation, go_to_answer};
 use crate::results::status::tests::said;

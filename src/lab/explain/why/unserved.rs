@@ -10,10 +10,10 @@ use netsplit_sim::ids::OpId;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::DropCause;
 
-use super::necessity::Necessity;
 use super::texts;
 use crate::explain::finding::Finding;
 use crate::explain::finding::bars::{Bar, Look};
+use crate::explain::finding::evidence::Necessity;
 use crate::state::run::Run;
 use crate::state::run::causes::cause::Cause;
 use crate::state::run::causes::clauses::as_clause;

@@ -8,11 +8,11 @@ use netsplit_sim::ids::{Key, NodeId, Value};
 use netsplit_sim::protocol::Promise;
 
 use super::loss::explain_loss;
-use super::necessity::Necessity;
 use super::stale::{explain_forgery, explain_missed};
 use super::{texts, witness};
 use crate::explain::finding::Finding;
 use crate::explain::finding::bars::{Bar, Look};
+use crate::explain::finding::evidence::Necessity;
 use crate::state::run::Run;
 
 /// Only this many of a witness's last operations get a bar.
