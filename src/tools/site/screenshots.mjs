@@ -72,6 +72,8 @@ const SCREENSHOTS = {
     async steps(page) {
       await cutTokyoLink(page);
       await trade(page, 'trade');
+      // The button stays, disabled, until the new design's offers have been tried.
+      await page.locator('.offer[aria-disabled="true"]').waitFor({ state: 'hidden' });
     },
   },
   'tour-scale-out': {

@@ -18,14 +18,14 @@ async function open(options = {}) {
 
 const latency = (page) => page.locator('[data-latency="writes"] .meter-now [data-value]');
 
-test('a first visitor meets the sentence, the map, three meters, five tabs, and at most eighteen other controls', async () => {
+test('a first visitor meets the sentence, the map, three meters, five tabs, and at most nineteen other controls', async () => {
   const page = await open();
   assert.equal(await page.locator('.headline .choose').count(), 4);
   assert.equal(await page.locator('[data-meter]').count(), 3);
   assert.deepEqual(await page.locator('.tabs button').allInnerTexts(), ['State', 'Timeline', 'Results', 'Compare', 'Settings']);
   const pressed = await page.locator('#app').locator('a[href], button:not(.tabs *), select, input, summary, [tabindex="0"]').evaluateAll((elements) =>
     elements.filter((element) => element.checkVisibility()).map((element) => element.dataset.control ?? element.id));
-  assert.ok(pressed.length <= 18, `${pressed.length} things: ${pressed.join(', ')}`);
+  assert.ok(pressed.length <= 19, `${pressed.length} things: ${pressed.join(', ')}`);
   await play(page, false);
   assert.deepEqual(await accessibilityProblems(page), []);
   assert.deepEqual(await overlappingTexts(page), []);

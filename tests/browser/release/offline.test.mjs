@@ -197,7 +197,7 @@ test('the one file opens its earlier addresses, anchors, and scenes within a pre
     ['?practice/#raft-election', '?practice/#raft-election', '.question[data-kind="raft-election"]'],
     ['?exercises/quorum-register/', '?exercises/quorum-register/', READY.exercise],
     ['?manual/the-lab/', '?manual/the-lab/', '.manual:has(img[src^="blob:"])'],
-    ['?manual/the-lab/#the-meters', '?manual/lab-reference/#the-meters', '.manual [href="#the-meters"][aria-current]'],
+    ['?manual/the-lab/#the-map', '?manual/lab-reference/#the-map', '.manual [href="#the-map"][aria-current]'],
     ['?no/such/page/', '?no/such/page/', READY.scene],
   ];
   for (const [asked, arrived, shown] of addresses) {

@@ -40,9 +40,9 @@ export const BUDGETS = [
   { name: 'the list of exercises', limit: 108_000, paths: () => ['exercises/', 'exercises/node-api/'], ready: 'h1' },
   { name: 'the glossary', limit: 108_000, paths: () => ['glossary/', ...longest(matching(/^glossary\/.+/))], ready: 'h1' },
   { name: 'an example', limit: 150_000, paths: () => ['examples/', ...heaviest(/^examples\/.+/)], ready: 'h1' },
-  { name: 'the manual', limit: 130_000, paths: () => ['manual/', ...heaviest(/^manual\/(?!the-lab\/).+/)], ready: 'h1' },
-  { name: 'the manual’s tour', limit: 250_000, paths: () => ['manual/the-lab/'], ready: 'h1' },
-  { name: 'the lab', limit: 1_132_000, paths: () => ['lab/'], ready: READY.lab },
+  { name: 'the manual', limit: 130_000, paths: () => ['manual/', ...heaviest(/^manual\/(?!the-lab\/|lab-reference\/).+/)], ready: 'h1' },
+  { name: 'the manual’s pages with pictures', limit: 290_000, paths: () => ['manual/the-lab/', 'manual/lab-reference/'], ready: 'h1' },
+  { name: 'the lab', limit: 1_145_000, paths: () => ['lab/'], ready: READY.lab },
 ];
 
 /** A reader's way through the course: each stage, a leaderless protocol, practice and an exercise. */

@@ -365,6 +365,7 @@ pub(crate) fn keep_run() {
             | Route::Compare(..)
             | Route::Assignment(..)
             | Route::Example(_)
+            | Route::Experiment(_)
             | Route::Homework(_)
             | Route::Open(_) => shown.run.find('#').map(|start| lab_base(&href) + &shown.run[start..]),
             Route::Chapter { .. } | Route::Present(..) => None,

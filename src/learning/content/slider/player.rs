@@ -371,7 +371,7 @@ impl Performer for SliderPlayer {
             "load" => "load".to_owned(),
             setting => format!("pin={setting}"),
         };
-        let parts = [&pin, &self.round().view].into_iter().filter(|part| !part.is_empty());
+        let parts = [&pin, &self.round().stops[self.stop].view].into_iter().filter(|part| !part.is_empty());
         parts.zip(["?", "&"]).map(|(part, sign)| format!("{sign}{part}")).collect()
     }
 }

@@ -29,8 +29,6 @@ pub struct Round {
     pub label: String,
     /// The name of the lab's setting that the slider changes, or empty if the lab has none.
     pub(super) pin: String,
-    /// More parts for the link to the lab, such as the stops and plots of that setting's trend.
-    pub(super) view: String,
     pub stops: Vec<Stop>,
     pub plots: Vec<Plot>,
     /// Whether the plots are hidden until the prediction is made.
@@ -62,6 +60,8 @@ pub struct Stop {
     pub label: String,
     pub(crate) say: String,
     pub(crate) claims: Vec<Condition>,
+    /// More parts for the link to the lab, such as the stops and plots of the pinned setting's trend.
+    pub(super) view: String,
     /// The plot that its caption is about.
     pub(super) plot: Option<usize>,
     /// How many anonymous customers are drawn behind the cast.
@@ -154,6 +154,7 @@ impl Round {
             (fields.time("from_ms").unwrap_or(Time::ZERO), Time::ZERO + lasts.unwrap_or(LONGEST_RUN));
         let whole = Loop { from: window.0, to: window.1, still: window.1, seconds: 10.0 };
         let (say, note, shared) = (fields.text("say"), fields.text("note"), claims(&mut fields));
+        let view = fields.text("view");
         let has_second = fields.boolean("beside").unwrap_or(true) && scene.beside.is_some();
         let stops = items(&mut fields, "stops", |fields| {
             let mut sides = vec![Side::read(fields, &note)];
@@ -164,6 +165,7 @@ impl Round {
                 name: fields.require_text("name", A_NAME),
                 label: fields.require_text("label", texts::A_LABEL),
                 say: text_or(fields, "say", &say),
+                view: text_or(fields, "view", &view),
                 claims: [claims(fields), shared.clone()].concat(),
                 plot: fields.integer::<usize>("plot", 1..=4).map(|number| number - 1),
                 crowd: fields.integer("crowd", 0..=30).unwrap_or(0),
@@ -175,7 +177,6 @@ impl Round {
         let round = Self {
             label: fields.require_text("label", texts::A_LABEL),
             pin: fields.text("pin"),
-            view: fields.text("view"),
             stops,
             plots: items(&mut fields, "plots", |fields| Plot::read(fields, &scene.sides)),
             plots_wait: fields.boolean("plots_after_answer").unwrap_or(false),

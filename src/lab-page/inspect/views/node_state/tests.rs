@@ -20,7 +20,7 @@ fn every_example_has_a_row_for_each_node_and_a_legend_that_links_to_the_glossary
         play(&mut lab, 10);
         lab.apply(|lab| lab.inspect_node(Side::A, Some(NodeId(0))));
         let (lab, html) = picture(lab, "inside");
-        let names = &lab.run(Side::A).names.nodes;
+        let names = &lab.run(Side::A).shown_names.nodes;
         assert_eq!(values(&html, "data-row").len(), names.len().min(32), "{}", example.id);
         assert!(html.contains(&format!("data-row=\"{}\" class=\"selected\"", names[0])), "{html}");
         for address in values(&html, "href") {

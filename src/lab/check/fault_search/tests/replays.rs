@@ -42,7 +42,7 @@ fn expected(step: &Step, map: &MapPicture) -> Option<(&'static str, &'static [&'
         | Action::Isolate(_)
         | Action::Site(_, SiteAction::CutOff) => ("cut", &["Cut", "cut off", "Isolated"], is_cut),
         Action::Partition(groups) if groups.len() > 1 => {
-            ("cut", &["partition", "Cut", "cut off", "split"], is_cut)
+            ("cut", &["partition", "Partitioned", "Cut", "cut off", "split"], is_cut)
         }
         Action::Crash(_) | Action::Site(_, SiteAction::Lose) => {
             ("crash", &["crashed", "Crashed"], has_node(Status::Down))

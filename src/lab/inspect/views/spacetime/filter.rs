@@ -92,6 +92,10 @@ impl Filter {
                 lanes.push(lane);
             }
         }
+        // The lanes have the map's names, unless the link has other words for them.
+        let renamed = run.names.nodes.iter().zip(&run.shown_names.nodes).filter(|(own, shown)| own != shown);
+        let mut words = style.words;
+        words.extend(renamed.map(|(own, shown)| (own.clone(), shown.clone())));
         let mut view = View {
             to,
             now: run.session.now(),
@@ -112,7 +116,7 @@ impl Filter {
             state_picture: style.state_picture,
             shows_omitted: style.shows_omitted,
             clocks: style.clocks,
-            words: style.words,
+            words,
             hides_details: style.hides_details,
             colours: style.colours,
             ..View::default()

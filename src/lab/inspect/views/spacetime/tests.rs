@@ -167,6 +167,13 @@ fn following_gets_from_a_whole_run_to_a_few_messages() {
 }
 
 #[test]
+fn a_lane_has_the_name_that_its_node_has_on_the_map() {
+    let lab = opened(include_str!("../../../../../static/runs/replication/three-cities.toml"), 1_000);
+    let (recording, view) = state(&lab).shown().expect("recorded");
+    assert_eq!([0, 2].map(|node| view.name(recording, NodeId(node).into())), ["Ashburn", "Tokyo"]);
+}
+
+#[test]
 fn hidden_lanes_and_kinds_take_their_messages_with_them() {
     let mut lab = opened(RACE, 100);
     with(&mut lab, |state, _| state.filter.toggle_lane(NodeId(1).into()));

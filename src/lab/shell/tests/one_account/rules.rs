@@ -423,7 +423,11 @@ fn counts_agree(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> C
         .filter_map(|card| number_before(card.label.strip_prefix("lost ")?, " write"))
         .sum();
     let steps = screen.story.iter().flat_map(|(_, all)| all).filter(|row| row.text.ends_with(" lost"));
-    let in_story: usize = steps.filter_map(|row| number_before(&row.text, " acknowledged")).sum();
+    // A single lost write is named instead of counted.
+    let lost_in = |text: &str| {
+        if text.ends_with("but was lost") { Some(1) } else { number_before(text, " acknowledged") }
+    };
+    let in_story: usize = steps.filter_map(|row| lost_in(&row.text)).sum();
     if meter < counted || meter > counted && !recount.has_overwrites() || hook < meter {
         Violated(format!("The meter has {meter} and the hook {hook}, but the recount is {counted}."))
     } else if meter == 0 {
