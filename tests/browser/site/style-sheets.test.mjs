@@ -37,6 +37,7 @@ const DISPENSABLE = {
   ':has(> .wall-map-before)': 'the two maps are one above the other',
   ':has(.diagram-stage)': 'a diagram has the room of a drawing',
   ':has(.swipe:not(.handle))': 'a vertical swipe scrolls the page',
+  ':has(.target)': 'a trend’s line keeps its colour over the band of a target',
   ':has(.turns)': 'a button has the usual size',
   ':has(.pinned)': 'the buttons are centred together',
   ':has(.primary)': 'the buttons are centred together',
