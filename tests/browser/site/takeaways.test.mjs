@@ -56,7 +56,9 @@ test('a request in a scene’s run is answered without pressing Play', async () 
   await page.click('#open-in-lab');
   await page.waitForSelector('[data-client="Ada"][aria-label*="bought it"]');
   await settled(page);
-  await page.click('[data-client="Chie"]');
+  await page.waitForSelector('[aria-label="Chie: stale read. Why?"]');
+  // That button covers the middle of her label.
+  await page.click('[data-client="Chie"]', { position: { x: 20, y: 20 } });
   await page.locator('.menu').getByRole('button', { name: 'Look at seat' }).click();
   await page.waitForSelector('[data-client="Chie"][aria-label*="saw it"]');
   await closePage(page);

@@ -30,6 +30,7 @@ async function press(page, key) {
 }
 
 const table = (page) => page.locator('[data-designs="final"]');
+const result = (page) => table(page).or(page.locator('[data-trend="final"]'));
 
 /** Adds a slide that ends on the table of two designs, and checks that the keys alone lead to that table. */
 async function presentOwnSlide(page) {
@@ -51,10 +52,12 @@ async function presentOwnSlide(page) {
   await page.keyboard.press('Escape');
 }
 
-/** The table with which the current slide ends, if it is at its end. In chapter 1's lesson, only the scenes have none. */
+/** The table or the trend with which the current slide ends, if it is at its end. In chapter 1's lesson, only the scenes have neither. */
 async function ending(page) {
   const isAtEnd = /^(Next|The end)$/.test(await control(page, 'present-next').innerText());
-  return isAtEnd && await page.locator('.wall-scene, .guided').count() === 0 ? table(page).textContent() : undefined;
+  if (!isAtEnd || await page.locator('.wall-scene, .guided').count() > 0) return undefined;
+  await expect(result(page)).toBeInViewport({ ratio: 0.99 });
+  return result(page).textContent();
 }
 
 test('a clicker leads through the user’s slide and chapter 1’s lesson to each saved ending, and back', async () => {
@@ -86,7 +89,7 @@ test('a clicker leads through the user’s slide and chapter 1’s lesson to eac
   while (await control(page, 'present-back').isEnabled() || (await place(page))[0] > 1) {
     await press(page, 'PageUp');
     const [slide] = await place(page);
-    if (endings.has(slide)) await expect(table(page)).toHaveText(endings.get(slide));
+    if (endings.has(slide)) await expect(result(page)).toHaveText(endings.get(slide));
     endings.delete(slide);
   }
   assert.equal(endings.size, 0);

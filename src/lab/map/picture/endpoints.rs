@@ -319,7 +319,9 @@ impl<'a> Marks<'a> {
             // The scene's caption says that it is stale, and a phone has no room for that.
             Some(Trouble::Stale(_)) if map.run.is_guided_with_shops() && map.has_slim_cards() => saw.clone(),
             // The response about the seat is the point of that run.
-            Some(Trouble::Stale(_)) if map.run.is_from_scene() && !saw.is_empty() => texts::stale(&saw),
+            Some(Trouble::Stale(_)) if map.run.is_from_scene() && self.has_read_last(client.id) => {
+                texts::stale(&saw)
+            }
             // A trend is about how often that happens.
             Some(Trouble::Stale(_)) if let Some(share) = map.stale_share(client.id) => share,
             Some(trouble) => health::client_label(map.run, client.id, trouble),
@@ -388,6 +390,11 @@ impl<'a> Marks<'a> {
             Seen::Refused => health::texts::REFUSED.to_owned(),
             Seen::Unanswered => health::texts::TIMED_OUT.to_owned(),
         }
+    }
+
+    fn has_read_last(&self, client: ClientId) -> bool {
+        let seen = last_seen(self.map.run.session.cluster().history(), client, self.watched);
+        matches!(seen, Seen::Empty | Seen::Read(_) | Seen::Several(_))
     }
 }
 

@@ -181,7 +181,7 @@ fn the_examples_failures_name_their_causes() {
         ("three-cities", "linearizable", "byzantine", "Byzantine"),
         ("mysql", "linearizable", "all", "n2 missed the write while it was cut off from n1"),
         ("redis", "linearizable", "all", "The old primary, n1, kept serving reads"),
-        ("postgresql", "linearizable", "all", "db2 served"),
+        ("postgresql", "linearizable", "all", "db2 missed the write while it was cut off from db1"),
         ("across-an-ocean", "linearizable", "all", "The old primary, n1, committed"),
         ("retry-storm", "no-lost-writes", "all", "n2 became primary before"),
         ("three-shards", "no-lost-writes", "wipes", "disk was wiped"),
