@@ -1,19 +1,22 @@
 //! Turns a pasted address into slides.
 
 use super::{Lab, Preferences};
-use crate::state::examples;
+use crate::state::examples::{self, experiments};
 use crate::state::page::route::Route;
 use crate::teach::present::list::Slide;
 use crate::teach::present::texts;
 
 impl Lab {
-    /// Adds a list, an example, a run, a comparison or a scene to the presentation's list.
+    /// Adds a list, an example, an experiment, a run, a comparison or a scene to the presentation's list.
     pub fn add_pasted(&mut self, address: &str) {
         let (present, out) = (&mut self.teach.present, &mut self.workspace.out);
         let route = Route::parse(address.split_once('#').map_or("", |(_, fragment)| fragment));
         match (&route, example_of_page(address)) {
             (Route::Present(list, ..), _) => present.add_list(out, list),
             (Route::Example(id), _) => present.add_slide(out, example_slide(id)),
+            (Route::Experiment(id), _) if experiments::ALL.iter().any(|one| one.id == id) => {
+                present.add_slide(out, Ok(opened_slide(&route)));
+            }
             (Route::Lab, Some(id)) => present.add_slide(out, example_slide(id)),
             _ => present.add_address(out, Ok(address.to_owned())),
         }
@@ -26,18 +29,22 @@ fn example_of_page(address: &str) -> Option<&str> {
     path.rsplit_once("examples/").map(|(_, id)| id).filter(|id| !id.contains('/'))
 }
 
-/// The slide that the user would get by opening the example, and adding its run.
 fn example_slide(id: &str) -> Result<Slide, String> {
     if examples::ALL.iter().all(|example| example.id != id) {
         return Err(texts::EXAMPLE_HAS_NO_RUN.to_owned());
     }
+    Ok(opened_slide(&Route::Example(id.to_owned())))
+}
+
+/// The slide that the user would get by opening an example or an experiment, and adding its run.
+fn opened_slide(route: &Route) -> Slide {
     let paused = Preferences { reduced_motion: true, ..Preferences::default() };
-    let mut lab = Lab::new("", &Route::Example(id.to_owned()).print(), &paused);
+    let mut lab = Lab::new("", &route.print(), &paused);
     while lab.clock().rebuilding {
         lab.tick(0.0, &mut || true);
     }
     lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided);
-    Ok(lab.teach.present.list().first().cloned().expect("every example fits into a link"))
+    lab.teach.present.list().first().cloned().expect("every example and experiment fits into a link")
 }
 
 #[cfg(test)]
@@ -74,6 +81,23 @@ mod tests {
     fn every_example_can_be_pasted() {
         for example in examples::ALL {
             assert_eq!(example_slide(example.id).map(|slide| slide.title), Ok(example.title.to_owned()));
+        }
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn a_pasted_experiment_keeps_its_question_and_its_view() {
+        for experiment in experiments::ALL {
+            let mut lab = lab();
+            lab.add_pasted(&format!("{BASE}lab/#/experiment/{}", experiment.id));
+            let slides = lab.teach.present.list();
+            assert_eq!(slides[0].title, experiment.question);
+            let is_kept = |part: &str| format!("{:?}", slides[0]).contains(part);
+            let mut parts = experiment.view.split('&');
+            assert!(
+                parts.all(|part| !part.starts_with("pin=") && !part.starts_with("year=") || is_kept(part)),
+                "{slides:?}"
+            );
         }
     }
 

@@ -183,7 +183,7 @@ fn the_examples_failures_name_their_causes() {
         ("redis", "linearizable", "all", "The old primary, n1, kept serving reads"),
         ("postgresql", "linearizable", "all", "db2 missed the write while it was cut off from db1"),
         ("across-an-ocean", "linearizable", "all", "The old primary, n1, committed"),
-        ("retry-storm", "no-lost-writes", "all", "n2 became primary before"),
+        ("retry-storm", "no-lost-writes", "all", "n2 was down, so n2 didn’t have the write"),
         ("three-shards", "no-lost-writes", "wipes", "disk was wiped"),
     ];
     for (example, guarantee, faults, cause) in cases {

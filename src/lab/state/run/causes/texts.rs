@@ -81,7 +81,7 @@ texts! {
     lost_a_write_in_wipe(node) = "{node}’s disk was wiped";
     old_leader_took_write(role, old, new) = "The old {role}, {old}, committed the write after {new} had replaced it, so {new} didn’t have it.";
     took_over_without_write(new, role) = "{new} became {role} before the write had been replicated to it.";
-    took_over_after_fault(fault, new, role) = "{fault}, so {new} became {role} without the write.";
+    took_over_after_fault(fault, new, role) = "{fault}, so {new} didn’t have the write when it became {role}.";
     new_leader_lacks(role, node) = "the new {role}⟦, {node},⟧ lacks a write";
     old_leader_served_read(role, old, new) = "The old {role}, {old}, kept serving reads after {new} had replaced it and accepted the write.";
     old_leader_serves(role, node) = "the old {role}⟦, {node},⟧ kept serving them";
