@@ -216,7 +216,11 @@ fn a_loss_is_blamed_on_the_cut_before_the_failover_and_on_the_old_primary_after_
     heal(&mut lab, 2_000);
     let lost = lab.run_mut(Side::A).session.lost_writes().discarded.clone();
     let first = explained(&mut lab, Subject::LostWrite(lost[0].op));
-    assert!(first.says.starts_with("Ashburn was isolated, so London became primary"), "{}", first.says);
+    assert!(
+        first.says.starts_with("Ashburn was isolated, so London didn’t have the write"),
+        "{}",
+        first.says
+    );
     lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
     let last = explained(&mut lab, Subject::LostWrite(lost[lost.len() - 1].op));
     assert!(last.says.starts_with("The old primary, Ashburn, committed"), "{}", last.says);

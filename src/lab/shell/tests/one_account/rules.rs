@@ -142,16 +142,21 @@ fn meters_are_right(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) 
 
 fn latencies_are_right(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let mut check = NoCase;
+    let network_loss = recount.steps.iter().rev().find_map(|step| match &step.action {
+        StepAction::SetNetwork { quality } => quality.loss,
+        _ => None,
+    });
+    // A link that is set to lose no more than the whole network does has no fault of its own.
+    let is_setting = |step: &Step| {
+        !is_fault_or_repair(step)
+            || matches!(&step.action, StepAction::SetLink { quality, .. } if quality.loss <= network_loss)
+    };
     // A refused proposal has no latency.
     for card in screen.cards.iter().filter(|_| recount.run.session.purpose() != Purpose::Consensus) {
         for shown in &card.latency {
             check = match recount.clients[card.client.index()][usize::from(shown.of_writes)].mean_ms() {
                 None if incident_start(screen).is_none()
-                    || !recount
-                        .steps
-                        .iter()
-                        .rfind(|step| is_change(step))
-                        .is_some_and(is_fault_or_repair) =>
+                    || recount.steps.iter().rfind(|step| is_change(step)).is_none_or(is_setting) =>
                 {
                     Exception(
                         "except: after a drag or a setting, a card keeps its latency until it has a new one",

@@ -5,6 +5,7 @@
 use netsplit_scenario::metrics::meters::{DEADLINE, is_served};
 use netsplit_sim::history::{CallKind, Operation};
 use netsplit_sim::ids::{ClientId, Endpoint, EventId, Key, NodeId};
+use netsplit_sim::observe::service::RecordedSurvey;
 use netsplit_sim::time::{Span, Time};
 
 use super::incident::{ChangeKind, Incident, STEADY};
@@ -99,10 +100,21 @@ pub(super) fn find(run: &Run, incident: &Incident) -> Vec<Pause> {
 /// Whether a fault affected a shard itself during a pause. Otherwise its clients were only held up at other nodes.
 fn was_hit(run: &Run, key: Key, members: &[NodeId], pause: &Pause) -> bool {
     let end = pause.from + pause.length;
-    let periods = run.shard_timeline.periods(key, end);
-    let first = periods.partition_point(|period| period.from <= pause.from).saturating_sub(1);
+    // The shards' timeline won't do, because a key that moves later takes on the past of its new shard.
+    let surveys = &run.session.cluster().activity().surveys;
+    let [first, last] = [pause.from, end].map(|at| surveys.partition_point(|survey| survey.at <= at));
+    let is_impaired = |survey: &RecordedSurvey| {
+        let Some(place) = survey.map.owner_index(key) else { return false };
+        let (members, reach) = (&survey.map.shards[place].members, &survey.reach);
+        let is_reached = |node: &NodeId| {
+            reach.clients.iter().any(|one| one.to.contains(*node) && one.from.contains(*node))
+        };
+        members.iter().any(|one| members.iter().any(|other| !reach.connects(*one, *other)))
+            || survey.shards[place].executors.iter().all(|[_, writer]| writer.is_none())
+            || !members.iter().any(is_reached)
+    };
     let is_member = |[node, _]: [Endpoint; 2]| node.node().is_some_and(|node| members.contains(&node));
-    periods[first..].iter().any(|period| period.state.lost > 0 || period.state.fails[1])
+    surveys[first.saturating_sub(1)..last].iter().any(is_impaired)
         || Faults::during(run, pause.from, end)
             .pauses_and_degradations()
             .any(|fault| fault.place.is_none_or(is_member))
