@@ -39,6 +39,12 @@ impl<E: Clone> Log<E> {
         self.start + self.entries.len() as u64
     }
 
+    /// The index up to which the entries are on disk.
+    pub fn synced_end(&self) -> u64 {
+        let pushed = self.unsynced.iter().filter(|undo| matches!(undo, Undo::Pushed)).count();
+        self.end().saturating_sub(pushed as u64)
+    }
+
     /// The entry at this index, or `None` if it was dropped or doesn't exist yet.
     pub fn get(&self, index: u64) -> Option<&E> {
         self.entries.get(usize::try_from(index.checked_sub(self.start + 1)?).ok()?)

@@ -257,8 +257,8 @@ impl Raft {
     /// Commits the last entry that a majority has, and all earlier ones, if that entry is from the current
     /// term (section 5.4.2).
     pub(super) fn advance_commit_index(&mut self, context: Ctx<'_, '_>) {
-        // No response leaves before the leader's own flush is done, so its whole log counts.
-        let index = self.majority_value(self.disk.log.end(), |peer| peer.matched);
+        // The leader counts itself only for what it has flushed (thesis, section 10.2.1).
+        let index = self.majority_value(self.disk.log.synced_end(), |peer| peer.matched);
         let of_this_term = self.disk.term_at(index) == Some(self.term());
         if index > self.committed && (of_this_term || self.settings.flaw == Flaw::CommitsOldTermsByCount) {
             self.commit_up_to(index, context);

@@ -193,6 +193,13 @@ fn the_five_properties_hold_after_every_event() {
     }
 }
 
+#[test]
+fn a_sole_member_does_not_commit_an_entry_before_its_flush() {
+    let run = run(81);
+    assert!(run.settings.members == 1 && run.setup.nodes[0].fsync > Span::ZERO, "choose another seed");
+    assert_eq!(judge(&run).and_then(|(_, rest)| rest), Ok(()));
+}
+
 fn is_caught(flaw: Flaw, seed: u64) -> bool {
     let mut run = run(seed);
     run.settings.flaw = flaw;

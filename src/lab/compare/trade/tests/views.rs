@@ -26,14 +26,19 @@ const METRICS: [&str; 3] = ["write.mean_ms", "stale_reads", "thrown_away_writes"
 fn random_scenario(seed: u64) -> Scenario {
     let mut random = stream(seed, Purpose::Trials, 0, 0);
     let mut below = |count: usize| random.below(count as u64) as usize;
-    let mode = modes().nth(below(modes().count())).expect("it is one of them");
+    // Random cases hardly ever discard a write. So every tenth cuts off the writer with its primary, before a failover.
+    let (mode, [writer, node, fault]) = if seed.is_multiple_of(10) {
+        (modes().find(|mode| mode.id == "failover"), [0, 0, 1])
+    } else {
+        (modes().nth(below(modes().count())), [below(3), below(3), below(3)])
+    };
+    let (mode, node) = (mode.expect("it is one of them"), node as u16);
     let mut scenario = mode.over(&examples::ALL[examples::place_of("three-cities")].scenario()).0;
-    let (writer, node) = (below(3), below(3) as u16);
     for (index, client) in scenario.clients.iter_mut().enumerate() {
         client.starts = WINDOW.from;
         client.mix = Mix { read: 1, write: u16::from(index == writer), ..Mix::default() };
     }
-    let [fault, repair] = match below(3) {
+    let [fault, repair] = match fault {
         0 => [Action::Crash(NodeId(node)), Action::Restart(NodeId(node))],
         1 => [Action::Site(SiteId(node), SiteAction::CutOff), Action::HealAll],
         _ => [Action::Cut(NodeId(node).into(), NodeId((node + 1) % 3).into()), Action::HealAll],
@@ -107,10 +112,7 @@ fn every_view_gives_the_same_figures() {
         }
         sums = [0, 1, 2].map(|index| sums[index] + table[index].unwrap_or(0.0));
     }
-    assert!(
-        !netsplit_test_seeds::runs_all_seeds() || !sums.contains(&0.0),
-        "a figure is always zero: {sums:?}"
-    );
+    assert!(!sums.contains(&0.0), "a figure is always zero: {sums:?}");
 }
 
 #[test]

@@ -56,7 +56,10 @@ proptest! {
                 Ok(built) => {
                     prop_assert!(acted.is_ok(), "{acted:?}");
                     prop_assert_eq!(play.scenario(), &with);
-                    prop_assert_eq!(&play.built().script, &built.script);
+                    // Only playing skips such a step, so the comparison with a fresh run below covers it.
+                    if with.script.iter().all(|step| with.slowed_node_without_work(&step.action).is_none()) {
+                        prop_assert_eq!(&play.built().script, &built.script);
+                    }
                 }
                 Err(problems) => {
                     prop_assert_eq!(acted.err(), problems.into_iter().next());
