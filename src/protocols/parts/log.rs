@@ -39,7 +39,7 @@ impl<E: Clone> Log<E> {
         self.start + self.entries.len() as u64
     }
 
-    /// The index up to which the entries are on disk.
+    /// The index up to which the entries are on disk, if the log has only grown since the last flush.
     pub fn synced_end(&self) -> u64 {
         let pushed = self.unsynced.iter().filter(|undo| matches!(undo, Undo::Pushed)).count();
         self.end().saturating_sub(pushed as u64)

@@ -30,29 +30,32 @@ impl Raft {
         if self.role == Role::Leader {
             return self.accept(request, hops, context);
         }
-        // A redirect names only one member, and a spare node can't tell whether that one is running.
-        let routing = if self.leader.is_none() { Routing::Forward } else { self.settings.routing };
-        match (self.leader.or_else(|| self.member_to_ask(request, 0)), routing) {
+        match (self.leader, self.settings.routing) {
             (Some(leader), Routing::Redirect) => context.reply(request, Answer::Redirect(leader)),
             (Some(leader), Routing::Forward) if hops < MAX_HOPS => {
                 context.send(leader, Message::Forward { request, hops: hops + 1 });
-                if self.leader.is_none() {
-                    // Any minority of the members may be down. The leader executes the request only once.
-                    let minority = self.members().count() - self.members().majority();
-                    for member in (1..=minority).filter_map(|next| self.member_to_ask(request, next)) {
-                        context.send(member, Message::Forward { request, hops: hops + 1 });
-                    }
-                }
+            }
+            _ if self.can_ask_members(hops) && !self.may_campaign() => {
+                self.ask_members(request, hops, context);
             }
             _ => self.hold(request, hops, context),
         }
     }
 
-    /// A spare node gets no heartbeats, so it sends the request to a member, which may know the leader.
-    fn member_to_ask(&self, request: Request, skipped: u32) -> Option<NodeId> {
-        let others = self.members().without(self.me);
-        let turn = (request.op.0 + skipped).checked_rem(others.count())?;
-        if self.may_campaign() { None } else { others.iter().nth(turn as usize) }
+    fn can_ask_members(&self, hops: u8) -> bool {
+        self.leader.is_none() && !self.is_member() && self.members().count() > 0 && hops < MAX_HOPS
+    }
+
+    /// A spare node gets no heartbeats, so it forwards the request to members, which may know the leader. A
+    /// redirect wouldn't do, because it names only one member, and any minority of them may be down. The leader
+    /// executes the request only once.
+    fn ask_members(&self, request: Request, hops: u8, context: Ctx<'_, '_>) {
+        let members = self.members();
+        let minority = members.count() - members.majority();
+        let turns = (0..=minority).map(|next| (request.op.0 + next) % members.count());
+        for member in turns.filter_map(|turn| members.iter().nth(turn as usize)) {
+            context.send(member, Message::Forward { request, hops: hops + 1 });
+        }
     }
 
     fn accept(&mut self, request: Request, hops: u8, context: Ctx<'_, '_>) {
@@ -104,7 +107,11 @@ impl Raft {
     /// committed, so its outcome is unknown.
     pub(super) fn give_up(&mut self, op: OpId, context: Ctx<'_, '_>) {
         let Some(place) = self.held.iter().position(|(held, _)| held.op == op) else { return };
-        let (request, _) = self.held.remove(place);
+        let (request, hops) = self.held.remove(place);
+        // A leader would have contacted this node by now, unless its removal was committed without its knowledge.
+        if self.can_ask_members(hops) {
+            return self.ask_members(request, hops, context);
+        }
         let answer = match request.call {
             Call::Read { .. } => Answer::Refused(Reason::NoLeader),
             _ => Answer::Unknown(Reason::NoLeader),
@@ -119,7 +126,7 @@ impl Raft {
             return Readiness::Serves;
         }
         // A spare node knows no leader, but its requests arrive if it reaches a majority.
-        if self.role == Role::Leader || self.leader.is_none() && !self.may_campaign() {
+        if self.role == Role::Leader || self.leader.is_none() && !self.is_member() {
             return Readiness::with_quorum(self.members().majority_in(check.reached), self.members());
         }
         match (self.leader, self.settings.routing) {

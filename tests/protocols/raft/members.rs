@@ -116,6 +116,35 @@ fn a_leader_that_removes_itself_leads_until_that_is_committed() {
 }
 
 #[test]
+fn a_leader_that_removed_itself_still_forwards_requests_after_a_restart() {
+    let mut lab = Lab::new(&room(5, 2, 2), &defaults(2));
+    let leader = lab.elect();
+    lab.tell(leader, Command::Remove, leader);
+    assert!(lab.run_until(2_000, |lab| lab.leader().is_some_and(|new| new != leader)));
+    // A restart resets the commit index, so the node no longer knows that its removal is committed.
+    lab.act(Action::Crash(NodeId(leader)));
+    lab.act(Action::Restart(NodeId(leader)));
+    lab.run(3_000);
+    let write = lab.write(leader, 1);
+    assert_eq!(lab.done(write), Outcome::Written);
+}
+
+#[test]
+fn a_node_whose_removal_may_be_undone_holds_a_request_for_the_next_leader() {
+    let mut lab = Lab::new(&room(5, 3, 3), &defaults(3));
+    let leader = lab.elect();
+    lab.run(100);
+    lab.cut_off(leader);
+    lab.tell(leader, Command::Remove, leader);
+    lab.run(1_000);
+    assert!(!lab.raft(leader).members().contains(NodeId(leader)));
+    let write = lab.write(leader, 1);
+    lab.run(10);
+    lab.act(Action::HealAll);
+    assert_eq!(lab.done(write), Outcome::Written);
+}
+
+#[test]
 fn a_cluster_grows_from_one_and_shrinks_to_one() {
     let mut lab = Lab::new(&room(6, 3, 1), &Settings { members: 1, ..defaults(3) });
     assert_eq!(lab.elect(), 0);
