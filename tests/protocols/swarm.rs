@@ -313,7 +313,7 @@ fn overlapping_quorums_are_not_linearizable() {
 #[test]
 fn a_removed_raft_node_that_deposes_leaders_is_not_a_replica() {
     let subject = Subject::from(&netsplit_protocols::RAFT);
-    for seed in [91, 289, 651, 61_738] {
+    for seed in [172, 651, 2_199, 61_738] {
         let trial = Trial::new(&subject, seed);
         let mut frame = Frame::default();
         trial.run(&subject).frame(&mut frame);
