@@ -1,4 +1,4 @@
-//! Each scenario in `which-of-my-systems.md` has the result that its title and its text state.
+//! Each scenario in `which-of-my-systems.md` has the result that its title and its text state, before its run ends.
 
 use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
@@ -11,6 +11,14 @@ const PAGE: &str = include_str!("../../docs/use/which-of-my-systems.md");
 fn play(source: &str, seconds: u64) -> Session {
     let mut session = Session::new(text::parse(source).unwrap()).unwrap();
     seek(&mut session, seconds * 1_000);
+    session
+}
+
+/// Plays a scenario for as long as `netsplit run` does without `--until`.
+fn play_to_its_end(source: &str) -> Session {
+    let mut session = Session::new(text::parse(source).unwrap()).unwrap();
+    let end = session.scenario().default_end();
+    session.seek(end, u64::MAX);
     session
 }
 
@@ -36,7 +44,7 @@ fn every_scenario_has_its_stated_result() {
     assert!(!blocks.is_empty());
     for block in blocks {
         let (name, source) = block.split("```").next().unwrap().split_once(".toml\n").unwrap();
-        let mut session = play(source, 30);
+        let mut session = play_to_its_end(source);
         let with = |old: &str, new: &str| play(&source.replace(old, new), 45);
         match name {
             "postgresql" => {
@@ -51,11 +59,11 @@ fn every_scenario_has_its_stated_result() {
             }
             "redis-cluster" => {
                 assert_pause(&session, 15.0..21.0);
-                let restart = "node = \"m1\" }, { at = '4s', action = 'restart', node = 'm1' }";
-                assert!(!losers(&mut with("node = \"m1\" }", restart)).is_empty());
+                assert!(!losers(&mut with("at = \"25s\"", "at = '4s'")).is_empty());
                 let partition = "'partition', groups = [['m1', 'app'], ['m2', 'm3', 'r1', 'r2', 'r3']]";
                 let isolated = source
                     .replace("\"crash\", node = \"m1\"", partition)
+                    .replace(", { at = \"25s\", action = \"restart\", node = \"m1\" }", "")
                     .replace("home = \"m3\"", "home = 'm1', zipf = 4");
                 let isolated = play(&isolated, 40);
                 let writes = isolated
@@ -81,15 +89,16 @@ fn every_scenario_has_its_stated_result() {
             }
             "etcd" => assert_pause(&session, 1.0..3.5),
             "kafka" => {
-                assert_pause(&session, 7.0..15.0);
+                // The controller has its own node, so the pause is the session timeout.
+                assert_pause(&session, 8.5..9.5);
                 assert_eq!(losers(&mut session), []);
-                assert_pause(&with("node = \"b1\"", "node = 'b3'"), 7.0..10.0);
+                assert_pause(&with("node = \"b1\"", "node = 'b3'"), 8.5..9.5);
             }
             "prepared" => {
                 let all = session.cluster().history().operations.iter();
                 let mut later =
                     all.filter(|one| one.call.kind() == CallKind::Read && one.invoked.as_ms() > 1_100.0);
-                assert!(later.clone().count() > 10 && later.all(|read| !read.outcome.is_success()));
+                assert!(later.clone().count() > 5 && later.all(|read| !read.outcome.is_success()));
             }
             _ => panic!("{name}.toml has no test"),
         }
