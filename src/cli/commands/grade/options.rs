@@ -14,7 +14,7 @@ pub(crate) struct GradeOptions {
     /// Print one row per student, for the course site.
     #[arg(long)]
     pub(crate) gradebook: bool,
-    /// Print every student's result and explanation.
+    /// Print each result and explanation (needs --gradebook).
     #[arg(long, requires = "gradebook")]
     pub(crate) report: bool,
     /// The kind of export: moodle-assignment, moodle-quiz,
