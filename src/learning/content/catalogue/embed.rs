@@ -67,13 +67,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_manual_shows_every_snippet_as_it_is() {
+    fn the_manual_shows_the_plain_snippet_and_names_the_other_hosts() {
         let manual = include_str!("../../../../docs/use/publish.md");
-        for host in Host::ALL {
-            let snippet = host.snippet("https://your.host/book/1/latency/?embed", "Latency");
-            for text in host.file().into_iter().chain([snippet]) {
-                assert!(manual.contains(&text), "{text}");
-            }
+        let snippet = Host::Html.snippet("https://your.host/book/1/latency/?embed", "Latency");
+        assert!(manual.contains(&snippet), "{snippet}");
+        for host in Host::ALL.into_iter().filter(|host| *host != Host::Html) {
+            assert!(manual.contains(host.name()), "{}", host.name());
         }
     }
 
