@@ -148,3 +148,8 @@ fn solutions_still_win_the_current_levels() {
         assert!(mark.is_solved(), "{id}: {:?}", mark.judged);
     }
 }
+
+#[test]
+fn tokens_keep_their_grades_while_writes_are_only_at_risk() {
+    assert_eq!(check(include_str!("writes_at_risk.txt")), (1, 3));
+}
