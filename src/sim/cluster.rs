@@ -11,6 +11,7 @@ mod capacity;
 mod clients;
 mod copies;
 mod diagram;
+mod disturbances;
 mod edits;
 mod effects;
 mod frames;
@@ -122,6 +123,9 @@ struct State {
     missing: Vec<Missing>,
     /// Copies lost between the answer and its arrival.
     gone_early: Vec<Loss>,
+    /// How often a node has lost or discarded data.
+    discards: u64,
+    disturbances: disturbances::Disturbances,
     stamps: Stamps,
     error: Option<Rc<HandlerError>>,
 }
@@ -246,6 +250,8 @@ impl Cluster {
                 digest: Digest::default(),
                 missing: Vec::new(),
                 gone_early: Vec::new(),
+                discards: 0,
+                disturbances: disturbances::Disturbances::new(setup),
                 stamps: Stamps::default(),
                 error: None,
             },

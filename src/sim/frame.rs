@@ -5,6 +5,7 @@ use std::rc::Rc;
 use crate::action::Lie;
 use crate::ids::{ClientId, Endpoint, Key, MessageId, NodeId, OpId, SiteId, Value, Version};
 use crate::observe::stamp::Stamp;
+use crate::observe::succession::Succession;
 use crate::protocol::Configuration;
 use crate::protocol::TimerId;
 use crate::setup::{LinkQuality, Position};
@@ -161,6 +162,12 @@ pub struct ReplicaView {
     pub has_own_values: bool,
     /// Whether a step of the node's clock moves its timers. Correct protocols use a monotonic clock, so only a flaw sets this.
     pub has_wall_clock_timers: bool,
+    /// `None` unless one replica's log can replace another's. With sharding, each copy has its own.
+    pub succession: Option<Succession>,
+    /// Whether it keeps the value with the newer timestamp, even if that was written earlier.
+    pub merges_by_timestamp: bool,
+    /// Whether its tombstones can expire during a run.
+    pub forgets_deletes: bool,
 }
 
 /// Tolerating f Byzantine nodes takes more than `factor` × f nodes.

@@ -7,6 +7,7 @@
 use std::rc::Rc;
 
 use crate::ids::{Key, NodeId};
+use crate::observe::succession::Succession;
 
 /// Identifies a shard. Ids are never reused, so a new shard differs from an earlier one with the same keys
 /// and members.
@@ -190,6 +191,7 @@ pub struct ShardView {
     pub leads: bool,
     /// Its term or epoch, if the protocol has them.
     pub term: Option<u64>,
+    pub succession: Option<Succession>,
     /// The number of keys that have been written.
     pub keys: u32,
     pub bytes: u64,

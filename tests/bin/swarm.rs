@@ -4,7 +4,7 @@
 //!
 //! Every partitioning scheme with every protocol gets a tenth of the seeds, and so do the trials of `leadership.rs`, `join_trials.rs` and
 //! `membership_trials.rs`. The check of liveness gets a hundredth of each number, because it runs a seed once for each node. The checks
-//! of `overload_trials.rs` and `refusal_trials.rs` get a fiftieth.
+//! of `overload_trials.rs`, `refusal_trials.rs` and `durability_trials.rs` get a fiftieth.
 //!
 //! `swarm [SEEDS] [PROTOCOL] [FIRST]` runs that many seeds (ten thousand if not given) of one protocol or of
 //! all, from the first seed on. With `textbook` as the protocol, it only compares generated runs with the textbook.
@@ -18,8 +18,8 @@ use netsplit_sim::protocol::Joining;
 use netsplit_tests::mutants::{self, Bug};
 use netsplit_tests::trials::{Subject, Trial};
 use netsplit_tests::{
-    join_trials, leadership, liveness, membership_trials, overload_trials, refusal_trials, session_trials,
-    sharded_trials, textbook,
+    durability_trials, join_trials, leadership, liveness, membership_trials, overload_trials, refusal_trials,
+    session_trials, sharded_trials, textbook,
 };
 
 /// How many broken trials are printed for a protocol.
@@ -114,6 +114,11 @@ fn main() -> ExitCode {
         }
     }
 
+    println!("\n{:<44}{:>8}{:>12}{:>10}", "no-lost-writes, before a repair", "held", "at risk", "broken");
+    for (name, subject) in durability_trials::subjects().iter().filter(|(_, subject)| wanted(subject)) {
+        failed |= !keeps_safe_writes(name, subject, first, seeds);
+    }
+
     println!("\n{:<44}{:>8}{:>12}{:>10}", "scheme and protocol", "seeds", "events", "broken");
     let with_controller = sharded_trials::subjects().into_iter().chain(membership_trials::subjects());
     for (name, subject) in
@@ -175,6 +180,18 @@ fn refuses_for_good(subject: &Subject, first: u64, seeds: u64) -> bool {
     let refused: usize = trials.iter().flatten().sum();
     let failures: Vec<String> = trials.into_iter().filter_map(Result::err).collect();
     println!("    with retries and duplicates: {refused} updates refused, {} trials failed", failures.len());
+    failures.iter().take(SHOWN).for_each(|line| println!("    BROKEN: {line}"));
+    failures.is_empty()
+}
+
+/// Runs the check that a repair loses no write while `no-lost-writes` holds, and prints its result.
+fn keeps_safe_writes(name: &str, subject: &Subject, first: u64, seeds: u64) -> bool {
+    let trials: Vec<_> =
+        (first..first + seeds.div_ceil(50)).map(|seed| durability_trials::trial(subject, seed)).collect();
+    let held: usize = trials.iter().flatten().map(|moments| moments.held).sum();
+    let at_risk: usize = trials.iter().flatten().map(|moments| moments.at_risk).sum();
+    let failures: Vec<String> = trials.into_iter().filter_map(Result::err).collect();
+    println!("{name:<44}{held:>8}{at_risk:>12}{:>10}", failures.len());
     failures.iter().take(SHOWN).for_each(|line| println!("    BROKEN: {line}"));
     failures.is_empty()
 }

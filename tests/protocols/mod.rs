@@ -31,3 +31,4 @@ mod swarm;
 mod teaching;
 mod tutorial;
 mod two_phase_commit;
+mod writes_at_risk;

@@ -19,7 +19,9 @@ use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
 use netsplit_test_seeds::{runs_all_seeds, scaled};
 use netsplit_tests::trials::{Subject, Trial, broken};
-use netsplit_tests::{clusters, leadership, membership_trials, session_trials, sharded_trials};
+use netsplit_tests::{
+    clusters, durability_trials, leadership, membership_trials, session_trials, sharded_trials,
+};
 
 /// Seeds for each protocol here; `make swarm` runs ten thousand.
 const SEEDS: u64 = 300;
@@ -29,6 +31,8 @@ const LEADER_SEEDS: u64 = 90;
 const SPLIT_SEEDS: u64 = 25;
 /// Seeds for each way in which the controller changes a group's members.
 const MEMBERSHIP_SEEDS: u64 = 50;
+/// Seeds for each protocol in the check of `no-lost-writes`. Each scheme gets a tenth.
+const DURABILITY_SEEDS: u64 = 100;
 
 #[test]
 #[ignore = "slow"]
@@ -59,6 +63,31 @@ fn every_protocol_keeps_its_promises_under_its_contract() {
             assert!(!expected || seen.contains_key(sight), "{}: {sight} was not seen: {seen:?}", about.id);
         }
     }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_repair_loses_no_write_while_the_check_holds() {
+    let mut failures = Vec::new();
+    let (mut held, mut at_risk) = (0, 0);
+    for (name, subject) in durability_trials::subjects() {
+        let seeds = scaled(DURABILITY_SEEDS);
+        let seeds = if subject.scheme.is_some() { seeds.div_ceil(10) } else { seeds };
+        for seed in 0..seeds {
+            match durability_trials::trial(&subject, seed) {
+                Ok(moments) => {
+                    held += moments.held;
+                    at_risk += moments.at_risk;
+                }
+                Err(why) => failures.push(format!("{name}, {why}")),
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+    assert!(
+        held > 5 * at_risk && at_risk > 0,
+        "the check held at {held} moments, and found a risk at {at_risk}"
+    );
 }
 
 #[test]

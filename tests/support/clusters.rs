@@ -7,6 +7,7 @@ use netsplit_sim::random::{Jitter, Random};
 use netsplit_sim::setup::{ClientSetup, Home, KeyPick, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 
+use crate::membership_trials::Choices;
 use crate::session_trials::SESSION_READS;
 
 /// Typed settings in the form that the kernel takes, without regions or a layout.
@@ -181,11 +182,15 @@ pub(crate) fn is_advanced(about: &About, parameter: &Parameter) -> bool {
         .is_some_and(|entry| entry.profile().advanced_parameters.contains(&parameter.id))
 }
 
-/// Leaves out the choices that [`crate::membership_trials`] and [`crate::session_trials`] make. They come last.
+/// This mode changes only what a read returns, and guarantees nothing about that.
+const UNCOMMITTED_READS: Choices = &[("reads", "uncommitted")];
+
+/// Leaves out that mode, and the choices that [`crate::membership_trials`] and [`crate::session_trials`] make. They come last.
 fn drawn_bounds(about: &About, parameter: &Parameter, nodes: u16) -> (u64, u64) {
     let choices = netsplit_protocols::find(about.id).map_or(&[][..], |entry| entry.controller_choices);
     let (least, mut most) = parameter.range.bounds(nodes);
-    while parameter.is_one_of(choices, most) || parameter.is_one_of(SESSION_READS, most) {
+    while [choices, SESSION_READS, UNCOMMITTED_READS].iter().any(|choices| parameter.is_one_of(choices, most))
+    {
         most -= 1;
     }
     (least, most)

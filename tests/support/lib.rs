@@ -3,6 +3,7 @@
 
 pub mod checker_bench;
 pub mod clusters;
+pub mod durability_trials;
 pub mod fault_search;
 mod handover_attacker;
 pub mod invariants;

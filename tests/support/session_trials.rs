@@ -1,7 +1,7 @@
 //! Extends trials to reads with a session token, with and without sharding and a controller.
 
 use netsplit_protocols::PRIMARY_BACKUP;
-use netsplit_sim::protocol::About;
+use netsplit_sim::protocol::{About, Range};
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::setup::{Home, Pace, Setup};
 use netsplit_sim::time::Span;
@@ -27,9 +27,10 @@ pub fn subjects() -> Vec<(String, Subject)> {
 /// Switches session reads on. Most clients then move between replicas, and some pipeline their requests or have a cache.
 pub(crate) fn prepare(about: &About, setup: &mut Setup, values: &mut [u64]) {
     for (parameter, value) in about.parameters.iter().zip(values) {
-        let (_, last) = parameter.range.bounds(1);
-        if parameter.is_one_of(SESSION_READS, last) {
-            *value = last;
+        let Range::Choice { of, .. } = &parameter.range else { continue };
+        if let Some(session) = (0..of.len() as u64).find(|choice| parameter.is_one_of(SESSION_READS, *choice))
+        {
+            *value = session;
         }
     }
     let mut random = stream(setup.seed, Purpose::Faults, 15, 0);

@@ -38,6 +38,7 @@ fn node(id: u16, status: Status, copies: &[(u32, ShardState)], held: &[(u32, u64
         role: "replica",
         leads: false,
         term: None,
+        succession: None,
         keys: 1,
         bytes: 0,
         served: 0,

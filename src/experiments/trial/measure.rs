@@ -219,11 +219,7 @@ fn broke(session: &mut Session) -> Option<&'static str> {
 
 fn value(session: &mut Session, name: &str) -> Option<f64> {
     let Some(checker) = checker_of(name) else { return session.metrics().value(name) };
-    match session.check_results().iter().find(|(name, _)| *name == checker) {
-        Some((_, Verdict::Holds)) => Some(0.0),
-        Some((_, Verdict::Broken(_))) => Some(1.0),
-        _ => None,
-    }
+    session.is_violated(checker).map(f64::from)
 }
 
 /// The checker whose violations a metric counts. `violated.` is an alias of `broken.`.

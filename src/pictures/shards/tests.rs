@@ -62,6 +62,7 @@ pub(crate) fn frame(map: &ShardMap, nodes: u16) -> Frame {
             role: "primary",
             leads: shard.members[0] == id,
             term: None,
+            succession: None,
             keys: shard.keys.len() as u32,
             bytes: 16 * shard.keys.len() as u64,
             served: 0,

@@ -18,6 +18,7 @@ impl Chain {
         };
         if self.settings.repair != Repair::Off {
             (view.term, view.is_epoch) = (Some(self.membership.epoch), true);
+            view.succession = Some(self.succession());
         }
         if view.leads {
             view.non_members
@@ -31,6 +32,20 @@ impl Chain {
             "In [chain replication], a write passes through the nodes in the order of their positions.";
         view.summary = vec![Column::new("Position", meaning, self.position().map(position))];
         self.disk.machine.view(view);
+    }
+
+    /// A node that rejoins replaces its data with that of the last node that isn't joining, so that node's data prevails.
+    fn succession(&self) -> Succession {
+        let members = &self.membership.members;
+        let settled = &members[..members.len() - usize::from(self.membership.is_joining)];
+        Succession {
+            term: self.membership.epoch,
+            leads: settled.last() == Some(&self.me),
+            has_lost_leader: false,
+            successors: Successors::Appointed(settled.iter().copied().collect()),
+            can_seize: false,
+            failover_time: Some(self.settings.suspect_after + self.settings.suspect_after),
+        }
     }
 
     pub(super) fn inspect(&self, inspection: &mut Inspection) {

@@ -31,6 +31,9 @@ impl Paxos {
         if number < instance.promised && self.settings.flaw != Flaw::BreaksPromises {
             return Body::Reject(instance.promised);
         }
+        if let Some((_, replaced)) = instance.accepted.filter(|(_, earlier)| earlier.op != cell.op) {
+            context.gives_up(replaced.op);
+        }
         let promised = instance.promised.max(number);
         self.save(key, Instance { promised, accepted: Some((number, cell)), ..instance }, context);
         let (value, op, acceptors) = (cell.value, cell.op, self.acceptors());

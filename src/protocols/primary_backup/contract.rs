@@ -110,6 +110,13 @@ impl Guarantees for Settings {
             _ if promise != Promise::NoLostWrites && self.reads == ReadAt::Any => {
                 "Backups serve reads, and a backup may not have the latest write yet."
             }
+            _ if promise != Promise::NoLostWrites
+                && self.reads == ReadAt::Uncommitted
+                && self.required_acks() > 0 =>
+            {
+                "The primary shows a write before it is acknowledged, and doesn’t confirm that it is still the primary. So a read \
+                 can return a write that a failover discards, or stale data."
+            }
             (_, Failover::SplitBrain) => {
                 "Without epochs there can be two primaries (split brain), and each misses the other’s writes."
             }
@@ -302,7 +309,7 @@ fn needs(settings: &Settings, failover: Failover, nodes: u16) -> (Needs, Needs) 
         ReadAt::Any => (Needs::Any(1), writes),
         // A forwarded read may have to wait for a commit.
         ReadAt::Session => (writes, writes),
-        ReadAt::Primary | ReadAt::Unconfirmed => (reads, writes),
+        ReadAt::Primary | ReadAt::Unconfirmed | ReadAt::Uncommitted => (reads, writes),
     }
 }
 

@@ -24,6 +24,13 @@ pub struct Epoch {
     pub node: NodeId,
 }
 
+impl Epoch {
+    /// One number that orders epochs as they are ordered themselves.
+    pub(super) fn rank(self) -> u64 {
+        self.number << 16 | u64::from(self.node.0)
+    }
+}
+
 impl Default for Epoch {
     fn default() -> Self {
         Self { number: 0, node: NodeId(0) }

@@ -48,6 +48,7 @@
 //! replaced without knowing it. So with automatic failover it first asks a majority whether they are still in its
 //! epoch; one round serves all reads that wait. A new primary answers no read before everything that it found in its
 //! log is committed. With a session token, a node serves a read only if it has everything that the client has seen (`session.rs`).
+//! An uncommitted read sees the primary's whole log (`uncommitted.rs`).
 //!
 //! **With a controller** (`failover = controller`, or an in-sync set) there are no votes: the controller chooses each epoch's
 //! primary (`membership.rs`), and keeps the set of backups that a write waits for (`in_sync.rs`).
@@ -94,6 +95,8 @@ mod readiness;
 mod retries;
 mod session;
 mod settings;
+mod succession;
+mod uncommitted;
 mod view;
 
 use netsplit_sim::layout::Routing;

@@ -55,9 +55,7 @@ impl Portable for PrimaryBackup {
     fn rank(&self) -> (u64, u64) {
         let end = self.disk.end();
         if self.settings.has_epochs() {
-            // The node id breaks the tie between two epochs with the same number.
-            let Epoch { number, node } = self.disk.last_epoch();
-            return (number << 16 | u64::from(node.0), end);
+            return (self.disk.last_epoch().rank(), end);
         }
         let leads = self.role == Role::Primary;
         (if leads { u64::from(u16::MAX - self.me.0) + 1 } else { 0 }, end)

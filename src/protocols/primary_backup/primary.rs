@@ -201,6 +201,9 @@ impl PrimaryBackup {
         if self.settings.flaw != Flaw::AcknowledgesBeforeSync {
             context.sync();
         }
+        if self.settings.reads == ReadAt::Uncommitted {
+            self.reveal(request, context);
+        }
         for backup in self.log_receivers(context) {
             // A backup that is catching up gets this entry in a later batch.
             let peer = &self.leading.peers[backup.index()];
@@ -361,6 +364,9 @@ impl PrimaryBackup {
             context.reply(request, Answer::Refused(Reason::NoMajority));
         } else if !self.has_committed_inherited_log() {
             self.leading.reads.held.push(request);
+        } else if mode == ReadAt::Uncommitted {
+            let key = request.call.key();
+            self.reply_as_primary(request, self.uncommitted_state(key).read(key), context);
         } else if !self.confirms_reads(mode) {
             self.reply_as_primary(request, self.machine.read(request.call.key()), context);
         } else if self.leading.reads.asking.is_empty() {

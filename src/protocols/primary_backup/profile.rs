@@ -165,6 +165,7 @@ pub(crate) static PROFILE: Profile = Profile {
         ("reads", "any"),
         ("reads", "session"),
         ("reads", "unconfirmed"),
+        ("reads", "uncommitted"),
         ("failover", "controller"),
         ("in_sync", "on"),
     ],

@@ -13,7 +13,7 @@ settings! {
         acks: u16 = other_replicas("Required backup acks", 0, 1),
         /// The primary has the latest value. With automatic failover, it first confirms with a majority that it is still the
         /// primary. A backup may be closer, but its data can be stale. With a session token, a backup forwards the read if it
-        /// is missing a write that the client has made or read.
+        /// is missing a write that the client has made or read. An uncommitted read also sees writes that aren’t acknowledged yet.
         reads: ReadAt = choice("Read mode", ReadAt::Primary),
         /// How long the primary waits for an acknowledgement before it sends the entries again.
         resend: Span = time("Retransmit interval", ms(1)..=seconds(10), ms(200)),
@@ -72,6 +72,7 @@ choices! {
         Any = "any" | "any replica",
         Unconfirmed = "unconfirmed" | "primary, unconfirmed",
         Session = "session" | "any replica, session token",
+        Uncommitted = "uncommitted" | "primary, uncommitted",
     }
 }
 

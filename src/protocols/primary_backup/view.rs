@@ -3,7 +3,7 @@
 use netsplit_sim::frame::{Ballot, Column, EntryView, Fact, LOG_SHOWN, LogView, Shape, TableView};
 use netsplit_sim::ids::Endpoint;
 
-use super::{PrimaryBackup, Role};
+use super::{PrimaryBackup, ReadAt, Role};
 use crate::describe::call as described;
 use crate::prelude::*;
 
@@ -33,7 +33,11 @@ impl PrimaryBackup {
         if self.settings.in_sync {
             view.summary = vec![self.in_sync_column()];
         }
+        view.succession = Some(self.succession());
         self.machine.view(view);
+        if view.leads && self.settings.reads == ReadAt::Uncommitted {
+            self.show_uncommitted(view);
+        }
     }
 
     /// A backup that is cut off doesn't know that it has left the set, so only the primary lists the set.

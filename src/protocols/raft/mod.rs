@@ -482,12 +482,9 @@ impl Protocol for Raft {
                     || self.disk.snapshot.machine.past().contains(written.op)
                     || self.disk.log.from(0).any(|(_, entry)| is_it(entry))
             }
-            // After a wipe, a leader may overwrite entries that this node has applied, but their effect is still in
-            // its memory. A held request may also still be executed.
-            Place::Memory => {
-                self.machine.past().contains(written.op)
-                    || self.held.iter().any(|(request, _)| request.op == written.op)
-            }
+            // A held request may still be executed. The state machine doesn't count: after a wipe, a leader may overwrite
+            // entries that this node has applied, and no other node gets them from there.
+            Place::Memory => self.held.iter().any(|(request, _)| request.op == written.op),
         }
     }
 

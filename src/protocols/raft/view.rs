@@ -34,6 +34,14 @@ impl Raft {
             hears_leader: self.hears_leader,
         });
         view.has_wall_clock_timers = self.settings.flaw == Flaw::WallClockTimers;
+        view.succession = Some(Succession {
+            term: self.term(),
+            leads: view.leads,
+            has_lost_leader: !view.leads && !self.hears_leader,
+            successors: Successors::Elected { voters: members, log: self.last_term_and_index() },
+            can_seize: false,
+            failover_time: Some(self.settings.timeout + self.settings.spread),
+        });
         self.machine.view(view);
     }
 

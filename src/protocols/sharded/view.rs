@@ -57,6 +57,8 @@ impl Sharded {
                 member.view(&mut inner);
                 // The flaw then affects all of the node's timers, including those of the sharding layer.
                 view.has_wall_clock_timers |= inner.has_wall_clock_timers;
+                view.merges_by_timestamp |= inner.merges_by_timestamp;
+                view.forgets_deletes |= inner.forgets_deletes;
                 let keys = map.stored_keys(&copy.shard);
                 view.foreign_keys.extend(keys.filter(|&key| !member.keeps_key(key) && owned(key)));
             }
@@ -67,6 +69,7 @@ impl Sharded {
                 role: inner.role,
                 leads: inner.leads && matches!(copy.state, State::Serving),
                 term: inner.term,
+                succession: inner.succession,
                 keys: keys as u32,
                 bytes: keys * BYTES_OF_KEY,
                 served: self.served_in_all.get(&id).copied().unwrap_or(0),

@@ -38,7 +38,7 @@ use netsplit_sim::trace::{Event, EventKind};
 use crate::build::TimedAction;
 use crate::metrics::availability::{MedianLatencies, Outages};
 use crate::metrics::load::Load;
-use crate::metrics::lost_writes::LostWrites;
+use crate::metrics::lost_writes::{LostWrites, WritesAtRisk};
 use crate::metrics::queueing::{Batches, Queueing, Work};
 use crate::metrics::sharding::Sharding;
 use crate::metrics::staleness::{AcknowledgedWrites, Staleness};
@@ -147,6 +147,7 @@ impl Metrics {
         cluster: &Cluster,
         sharding: Option<Sharding>,
         lost_writes: &LostWrites,
+        at_risk: &WritesAtRisk,
     ) {
         let (history, totals) = (cluster.history(), cluster.totals());
         self.now = frame.now;
@@ -155,7 +156,7 @@ impl Metrics {
             diverged: diverged_keys(frame),
             siblings: self.siblings(frame),
             is_scripted: self.is_scripted,
-            unseen: self.unseen_writes(frame),
+            unseen: self.unseen_writes(frame, history, at_risk),
             thrown_away: lost_writes.discarded.len(),
             overwritten: lost_writes.overwritten.len(),
             bytes: totals.bytes - totals.control_bytes,
@@ -392,15 +393,21 @@ impl Metrics {
         keys.difference(&self.gathering).count()
     }
 
-    /// Counts the acknowledged writes that are newer than every replica, including those that are down.
-    fn unseen_writes(&self, frame: &Frame) -> usize {
+    /// Counts the acknowledged writes that are newer than every replica. A replica that is down counts too, unless the cluster
+    /// may discard what it has of a key.
+    fn unseen_writes(&self, frame: &Frame, history: &History, at_risk: &WritesAtRisk) -> usize {
         if self.no_registers_since.is_some() {
             return 0;
         }
         let mut newest: BTreeMap<Key, Version> = BTreeMap::new();
-        for view in frame.nodes.iter().flat_map(|node| &node.replica.keys) {
-            let known = newest.entry(view.key).or_insert(view.version);
-            *known = (*known).max(view.version);
+        let keys_at_risk: BTreeSet<Key> =
+            at_risk.risks.keys().map(|op| history.operations[op.index()].call.key()).collect();
+        for node in &frame.nodes {
+            let counts = |key: Key| node.status != Status::Down || !keys_at_risk.contains(&key);
+            for view in node.replica.keys.iter().filter(|view| counts(view.key)) {
+                let known = newest.entry(view.key).or_insert(view.version);
+                *known = (*known).max(view.version);
+            }
         }
         let unseen =
             |(key, writes): (&Key, &AcknowledgedWrites)| writes.count_above(newest.get(key).copied());

@@ -129,7 +129,7 @@ texts! {
     OVERWRITTEN = "Overwritten writes";
     OVERWRITTEN_MEANS = "Acknowledged writes that were replaced by a concurrent write";
     UNSEEN = "Writes not visible anywhere";
-    UNSEEN_MEANS = "Acknowledged writes that no replica currently shows, with no newer write in their place. A node that is down or restarting may still have them";
+    UNSEEN_MEANS = "Acknowledged writes that no replica currently shows, with no newer write in their place. A node that is down counts as showing a write, unless the write may be lost";
 }
 
 // The work of nodes, and batches of clients.

@@ -2,7 +2,7 @@
 
 use netsplit_checkers::linearizability::Point;
 use netsplit_checkers::milestones::{self, Milestones};
-use netsplit_checkers::{Live, Replicas, Verdict, Witness};
+use netsplit_checkers::{Live, Replicas, Unknown, Verdict, Witness};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Promise;
@@ -13,7 +13,7 @@ use super::quiescence::is_quiescent;
 use super::{PlayedRun, registers, scripts};
 use crate::metrics::catalogue::catalogue;
 use crate::metrics::load::Load;
-use crate::metrics::lost_writes::{LossGroup, LostWrites};
+use crate::metrics::lost_writes::{LossGroup, LostWrites, WritesAtRisk};
 use crate::metrics::meters::{self, Reading, Request, Window};
 use crate::{Metric, Metrics, Runner};
 
@@ -27,6 +27,7 @@ pub(super) struct Measurements {
     milestones: Milestones,
     results: CheckResults,
     lost_writes: LostWrites,
+    at_risk: WritesAtRisk,
     frame: Frame,
     /// By operation: whether some copy has shown its write.
     shown: Vec<bool>,
@@ -46,6 +47,7 @@ impl Measurements {
             metrics: Metrics::of(scenario, built.is_sharded()),
             results: Vec::new(),
             lost_writes: LostWrites::default(),
+            at_risk: WritesAtRisk::default(),
             frame: Frame::default(),
             shown: Vec::new(),
             shown_of: 0,
@@ -83,7 +85,11 @@ impl PlayedRun {
             self.measured.metrics.is_reshape_refused = self.is_last_reshape_refused();
             let measured = &mut self.measured;
             measured.lost_writes.update(&self.runner.cluster);
-            measured.metrics.refresh(&frame, &self.runner.cluster, sharding, &measured.lost_writes);
+            if self.runner.built.program.is_none() {
+                measured.at_risk.update(&self.runner.cluster, &frame, &measured.lost_writes);
+            }
+            let (lost, at_risk) = (&measured.lost_writes, &measured.at_risk);
+            measured.metrics.refresh(&frame, &self.runner.cluster, sharding, lost, at_risk);
             measured.frame = frame;
             measured.metrics_of = Some(state);
         }
@@ -156,7 +162,10 @@ impl PlayedRun {
             // The simulator can't tell which writes a script's disk still reflects.
             if self.runner.built.program.is_none() {
                 let lost = measured.lost_writes.witness(&self.runner.cluster, &self.runner.built.names);
-                apply_known_losses(&mut measured.results, lost);
+                measured.at_risk.update(&self.runner.cluster, &measured.frame, &measured.lost_writes);
+                let at_risk =
+                    measured.at_risk.describe(measured.lost_writes.acknowledged, &self.runner.built.names);
+                apply_known_losses(&mut measured.results, lost, at_risk);
             } else if !measured.shown.contains(&true) {
                 scripts::skip_checks_of_empty_stores(
                     &mut measured.results,
@@ -168,6 +177,27 @@ impl PlayedRun {
             self.check_milestones();
         }
         &self.measured.results
+    }
+
+    /// Whether a check has found a violation, or `None` if it can't tell. A write that is only at risk isn't lost, so
+    /// conditions and sweeps count no violation for it.
+    pub fn is_violated(&mut self, checker: &str) -> Option<bool> {
+        let (_, verdict) = self.check_results().iter().find(|(name, _)| *name == checker)?;
+        match verdict {
+            Verdict::Holds => Some(false),
+            Verdict::Broken(_) => Some(true),
+            Verdict::Unknown(_) => {
+                let is_at_risk =
+                    checker == Promise::NoLostWrites.checker() && !self.writes_at_risk().risks.is_empty();
+                is_at_risk.then_some(false)
+            }
+        }
+    }
+
+    /// The acknowledged writes that the cluster could still discard without a further fault.
+    pub fn writes_at_risk(&mut self) -> &WritesAtRisk {
+        let _ = self.check_results();
+        &self.measured.at_risk
     }
 
     /// Puts the results for the protocol's purpose before the others.
@@ -208,14 +238,17 @@ impl PlayedRun {
     }
 }
 
-/// The simulator knows exactly which writes are lost, so that overrides the checker's result. But replicas may also show
+/// The simulator knows exactly which writes are lost or at risk, so that overrides the checker's result. But replicas may also show
 /// a wrong number that no client event proves.
-fn apply_known_losses(results: &mut CheckResults, lost: Option<Witness>) {
+fn apply_known_losses(results: &mut CheckResults, lost: Option<Witness>, at_risk: Option<String>) {
     let name = Promise::NoLostWrites.checker();
     let Some((_, verdict)) = results.iter_mut().find(|(checker, _)| *checker == name) else { return };
     match (lost, &verdict) {
         (Some(witness), _) => *verdict = Verdict::Broken(witness),
         (None, Verdict::Broken(Witness { event: None, .. })) => {}
-        (None, _) => *verdict = Verdict::Holds,
+        (None, _) => {
+            *verdict =
+                at_risk.map_or(Verdict::Holds, |reason| Verdict::Unknown(Unknown { spent: 0, reason }));
+        }
     }
 }

@@ -27,6 +27,8 @@ impl Cluster {
         let cause = self.record(EventId::NONE, EventKind::Acted { index });
         if !self.has_effect(action) {
             self.idle.push(cause);
+        } else {
+            self.state.disturbances.record(action, self.state.now);
         }
         self.apply(action, cause);
         self.inherit_cuts(action);

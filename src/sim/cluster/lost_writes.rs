@@ -10,10 +10,30 @@ use crate::trace::EventKind;
 impl Cluster {
     /// The acknowledged writes that a node doesn't store.
     pub fn lacks(&self, node: NodeId) -> Vec<OpId> {
-        let mut writes =
-            self.history.operations.iter().filter_map(|one| self.acknowledged_write(one.id)).collect();
-        self.state.replicas.remove_stored(node, &mut writes);
+        let all: Vec<OpId> = self.history.operations.iter().map(|operation| operation.id).collect();
+        self.lacks_among(node, &all)
+    }
+
+    /// The same for some operations. A node that is down is judged by its disk.
+    pub fn lacks_among(&self, node: NodeId, operations: &[OpId]) -> Vec<OpId> {
+        let mut writes: Vec<Written> =
+            operations.iter().filter_map(|op| self.acknowledged_write(*op)).collect();
+        if !writes.is_empty() {
+            self.state.replicas.remove_stored(node, &mut writes);
+        }
         writes.iter().map(|written| written.op).collect()
+    }
+
+    /// The acknowledged writes that are on no disk, but that a message in flight or a node's memory may still bring back.
+    pub fn missing_writes(&self) -> Vec<OpId> {
+        let mut writes = self.state.missing.iter().map(|missing| missing.written.clone()).collect();
+        self.remove_stored(&mut writes);
+        writes.iter().map(|written| written.op).collect()
+    }
+
+    /// How often a node has lost or discarded data. While this stays the same, every node keeps the writes that it has.
+    pub fn discards(&self) -> u64 {
+        self.state.discards
     }
 
     /// Whether a node is running and has an acknowledged write on its disk. It may not have applied the write yet.
@@ -50,6 +70,7 @@ impl Cluster {
     }
 
     fn look_for_losses_among(&mut self, operations: &[OpId], node: NodeId, event: EventId, how: LossKind) {
+        self.state.discards += 1;
         let mut writes = Vec::new();
         for &op in operations {
             let loss = Loss { op, node, event, how, certain: self.state.now };

@@ -6,4 +6,5 @@ pub mod lost_writes;
 pub mod milestone;
 pub mod service;
 pub mod stamp;
+pub mod succession;
 pub mod watch;

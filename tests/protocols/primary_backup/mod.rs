@@ -15,6 +15,8 @@ mod sessions;
 
 mod split_brain;
 
+mod uncommitted_reads;
+
 mod waiting;
 
 use netsplit_protocols::primary_backup::{Command, Note, PrimaryBackup, Settings};

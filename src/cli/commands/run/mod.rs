@@ -99,7 +99,7 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
     let fails = fail_on.is_some_and(|on| fails(&mut session, on) || full && on == "unknown");
     let code = if fails || session.cluster().error().is_some() || replay == Some("differs") {
         1
-    } else if full && fail_on.is_some() {
+    } else if full && fail_on.is_some() || fail_on.is_some_and(|check| is_unknown(&mut session, check)) {
         INCONCLUSIVE
     } else {
         0
@@ -129,6 +129,14 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
 fn fails(session: &mut Session, on: &str) -> bool {
     let terms = session.guarantee_status();
     session.check_results().iter().any(|(name, verdict)| is_failure(on, name, verdict, terms(name).0))
+}
+
+/// Whether `--fail-on` names a check whose result is unknown.
+fn is_unknown(session: &mut Session, check: &str) -> bool {
+    session
+        .check_results()
+        .iter()
+        .any(|(name, verdict)| *name == check && matches!(verdict, Verdict::Unknown(_)))
 }
 
 fn is_failure(on: &str, name: &str, verdict: &Verdict, is_promised: bool) -> bool {

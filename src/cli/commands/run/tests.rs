@@ -443,3 +443,29 @@ fn a_file_without_a_revision_is_the_newest_unless_it_is_a_saved_run() {
         assert_eq!((reply.code, is_silent, has_notice), (0, is_earlier, is_earlier), "{file}");
     }
 }
+
+/// The run ends with two primaries, so the old one's write is at risk.
+const UNHEALED: &str = "protocol = { name = 'primary-backup', acks = 0, failover = 'automatic' }
+    nodes = [{ name = 'a' }, { name = 'b' }, { name = 'c' }]
+    clients = [{ name = 'app', home = 'a', pace = { kind = 'silent' } }]
+    script = [
+        { at = '1s', action = 'partition', groups = [['a'], ['b', 'c']] },
+        { at = '2s', action = 'write', client = 'app' },
+    ]";
+
+#[test]
+fn a_named_check_that_is_unknown_exits_with_2() {
+    let code = |on: &str| with_files(&["run", "f", "--fail-on", on], &[("f", UNHEALED)]).code;
+    assert_eq!(["no-lost-writes", "linearizable", "guaranteed", "violated"].map(code), [2, 0, 0, 0]);
+    let summary = with_files(&["run", "f"], &[("f", UNHEALED)]);
+    assert_eq!(summary.code, 0);
+    assert!(summary.out.contains("1 of 1 acknowledged write may be lost"), "{}", summary.out);
+}
+
+#[test]
+fn a_sweep_counts_no_violation_for_a_write_that_is_only_at_risk() {
+    let line = "sweep f --vary acks=0 --seeds 1 --metric broken.no-lost-writes --json";
+    let reply = with_files(&line.split(' ').collect::<Vec<_>>(), &[("f", UNHEALED)]);
+    let sweep: Value = serde_json::from_str(&reply.out).expect("JSON");
+    assert_eq!(sweep["cells"][0]["measures"]["broken.no-lost-writes"]["mean"], 0);
+}

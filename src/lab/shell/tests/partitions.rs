@@ -68,6 +68,11 @@ fn exactly_the_writes_that_will_be_lost_are_lost() {
                 play_on(&mut lab, 100);
                 doomed
                     .extend(lab.run(Side::A).writes_to_discard().into_iter().flat_map(|(_, writes)| writes));
+                if lab.run(Side::A).writes_to_discard().is_some() {
+                    let results = lab.run_mut(Side::A).session.check_results();
+                    let holds = results.contains(&("no-lost-writes", netsplit_checkers::Verdict::Holds));
+                    assert!(!holds, "{}, seed {seed}: the check contradicts the headline", rule.system);
+                }
                 let says_will = lost_writes::list(&mut lab.workspace, Side::A, false)
                     .is_some_and(|lost| lost.title.contains("will be"));
                 assert!(!says_will || lab.run(Side::A).is_discard_certain());

@@ -146,8 +146,8 @@ impl<'a> Window<'a> {
         let verdict = self.check_result(checker)?;
         Some(match (kind, broken) {
             ("verdict", Some(broken)) if broken > 0.0 => texts::VIOLATED.to_owned(),
-            ("verdict", Some(_)) => texts::HOLDS.to_owned(),
-            ("verdict", None) => texts::UNKNOWN.to_owned(),
+            ("verdict", _) if matches!(verdict, Verdict::Unknown(_)) => texts::UNKNOWN.to_owned(),
+            ("verdict", _) => texts::HOLDS.to_owned(),
             (_, Some(broken)) if broken <= 0.0 => String::new(),
             _ => sentence(verdict.sentence()),
         })
@@ -358,9 +358,8 @@ impl<'a> Window<'a> {
     fn violated(&mut self, checker: &str) -> Option<f64> {
         let to = self.to;
         match self.check_result(checker)? {
-            Verdict::Holds => Some(0.0),
             Verdict::Broken(witness) => Some(f64::from(witness.at.is_none_or(|at| at <= to))),
-            Verdict::Unknown(_) => None,
+            _ => self.session.is_violated(checker).map(f64::from),
         }
     }
 }

@@ -8,7 +8,9 @@
 //!
 //! Both are known because the simulator sees every disk. The checkers, in contrast, use only what clients observe.
 
+mod at_risk;
 mod explanation;
+mod heirs;
 mod paths;
 #[cfg(test)]
 mod tests;
@@ -25,6 +27,7 @@ use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
 use crate::model::names::Names;
+pub use at_risk::{Risk, WritesAtRisk};
 pub use explanation::time_of;
 pub use paths::Paths;
 

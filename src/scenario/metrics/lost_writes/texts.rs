@@ -25,4 +25,10 @@ texts! {
     disk_wiped(node) = "{node}’s disk was wiped, and it held the only remaining copy";
     never_stored(node) = "{node}’s acknowledgement arrived, but no disk held the write";
     older_with_newer_timestamp(node) = "{node} kept an older value because its timestamp is newer";
+    may_be_lost(count, of, why) = "{count} of {of} may be lost, because {why}.";
+    some_of_them(count) = "{count} of them";
+    on_no_disk(them) = "no disk has {them}, and only a message in flight or a node’s memory can restore the data";
+    missing_from(node, them) = "{node} lacks {them}, and its data may replace that of the other replicas";
+    outdated(them) = "an older value has a newer timestamp, and would replace {them}";
+    deleted_value_on(node, them) = "{node} has missed {them}, and can bring deleted data back once the tombstone expires";
 }

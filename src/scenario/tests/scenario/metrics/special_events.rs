@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_scenario::export::transcript::transcript;
-use netsplit_scenario::metrics::lost_writes::LostWrites;
+use netsplit_scenario::metrics::lost_writes::{LostWrites, WritesAtRisk};
 use netsplit_scenario::{Metrics, Scenario, build};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
@@ -180,7 +180,7 @@ impl Run {
         self.metrics.observe(&self.cluster, &[]);
         let mut frame = Frame::default();
         self.cluster.frame(&mut frame);
-        self.metrics.refresh(&frame, &self.cluster, None, &LostWrites::default());
+        self.metrics.refresh(&frame, &self.cluster, None, &LostWrites::default(), &WritesAtRisk::default());
         assert!(self.metrics.get(name).is_some(), "{name} is no metric");
         self.metrics.value(name)
     }
