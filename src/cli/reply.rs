@@ -7,6 +7,9 @@ pub(crate) use netsplit_scenario::problem::did_you_mean;
 /// The exit code for bad input, after `sysexits.h`.
 pub(crate) const BAD_INPUT: u8 = 64;
 
+/// The exit code for a result that says less than was asked for, as when a run stops at a limit.
+pub(crate) const INCONCLUSIVE: u8 = 2;
+
 /// How wide a terminal is, if nobody has made it wider.
 pub(crate) const WIDTH: usize = 80;
 

@@ -2,9 +2,11 @@
 
 use netsplit_scenario::describe::units;
 use netsplit_scenario::{Scenario, Session};
+use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::Time;
 
 use crate::arguments::spelled;
+use crate::reply::INCONCLUSIVE;
 
 /// For a run that a limit or a script's error has stopped before `until`.
 pub(crate) fn stopped_early(session: &Session, until: Time) -> String {
@@ -13,6 +15,15 @@ pub(crate) fn stopped_early(session: &Session, until: Time) -> String {
     }
     let (now, until, reason) = (units::playhead(session.now()), spelled(until), stop_reason(session));
     format!("warning: the run stopped early, at {now} instead of {until}, because {reason}\n")
+}
+
+/// The exit code of a command that has played a run. A script's error is a failure, as in `netsplit run`.
+pub(crate) fn exit_code(session: &Session, progress: Progress) -> u8 {
+    match progress {
+        Progress::TraceFull if session.cluster().error().is_some() => 1,
+        Progress::TraceFull => INCONCLUSIVE,
+        Progress::Reached | Progress::OutOfBudget => 0,
+    }
 }
 
 /// A clause that says why a run can't continue.
@@ -111,11 +122,12 @@ mod tests {
     #[ignore = "slow"]
     fn a_run_that_reaches_its_limit_gives_no_silent_result() {
         for (command, code) in [
-            ("link f", 0),
-            ("export f --format csv", 0),
+            ("link f", 2),
+            ("export f --format csv", 2),
+            ("run f", 2),
             ("run f --json --fail-on unknown", 1),
             ("run f --json --fail-on linearizable", 2),
-            ("sweep f --vary base_ms=1 --seeds 1 --metric messages_per_operation --json", 0),
+            ("sweep f --vary base_ms=1 --seeds 1 --metric messages_per_operation --json", 2),
         ] {
             let reply = netsplit(&format!("{command} --until 1d"), TOO_LONG);
             assert_eq!(reply.code, code, "{command}: {}", reply.error);

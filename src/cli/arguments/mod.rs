@@ -32,7 +32,8 @@ Examples:
   netsplit check history.edn        check that a history is linearizable
   netsplit help run                 show the help for a command
 
-Use - as FILE to read standard input. Exit code 64 means invalid input.";
+Use - as FILE to read standard input. Exit code 64 means invalid input, and 2
+means an inconclusive result, such as a run that stopped at a limit.";
 
 /// The help on the default of `--until`.
 pub(crate) const DEFAULT_END: &str = "\

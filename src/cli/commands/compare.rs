@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::input::{ReadFile, open};
 use crate::json;
-use crate::reply::{Reply, heading, table, wrapped};
+use crate::reply::{INCONCLUSIVE, Reply, heading, table, wrapped};
 
 #[derive(Clone, Debug, PartialEq, Eq, clap::Args)]
 pub(crate) struct CompareOptions {
@@ -26,11 +26,13 @@ pub(crate) struct CompareOptions {
 
 pub(crate) fn compare(options: &CompareOptions, read: ReadFile<'_>) -> Result<Reply, String> {
     let results = Comparison::new(&open(&options.source, read)?.scenario, options.cut_off_leader).finish();
-    Ok(Reply::good(match options {
+    let out = match options {
         CompareOptions { json: true, .. } => json::print(as_json(&results)),
         CompareOptions { csv: true, .. } => results.csv(),
         _ => as_text(&results),
-    }))
+    };
+    let code = if results.has_stopped_runs { INCONCLUSIVE } else { 0 };
+    Ok(Reply { code, ..Reply::good(out) })
 }
 
 fn as_json(results: &Table) -> Value {

@@ -23,13 +23,18 @@ pub(crate) fn to_link(
     let until = until.unwrap_or(shared.opens_at());
     let mut session =
         Session::new(shared.scenario).map_err(|problems| sentences(file, &problems))?.with_thinning();
-    let is_full = session.seek(until, u64::MAX) == Progress::TraceFull;
-    let error = if is_full { warnings::stopped_early(&session, until) } else { String::new() };
+    let progress = session.seek(until, u64::MAX);
+    let code = warnings::exit_code(&session, progress);
+    let error = if progress == Progress::TraceFull {
+        warnings::stopped_early(&session, until)
+    } else {
+        String::new()
+    };
     let shared =
         SharedRun { scenario: session.scenario().clone(), until: session.now(), hash: Some(session.hash()) };
     let link = encode(&shared).map_err(|problem| format!("{file}: {problem}\n"))?;
     let address = lab.map(|lab| format!("{lab}#/lab/")).unwrap_or_default();
-    Ok(Reply { error, ..Reply::good(format!("{address}{link}\n")) })
+    Ok(Reply { code, out: format!("{address}{link}\n"), error })
 }
 
 /// The text of a link. As JSON: `scenario`, with the fields of the text; `time_ns`, the instant that the link shows; and

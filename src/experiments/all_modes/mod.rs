@@ -38,6 +38,7 @@ pub const TRIAL: trial::Plan = trial::Plan {
 pub struct Comparison {
     plan: Plan,
     rows: Vec<PendingRow>,
+    has_stopped_runs: bool,
 }
 
 struct PendingRow {
@@ -51,7 +52,7 @@ impl Comparison {
     /// With `cuts_off_leader`, or if the scenario has no faults, the fault is that the leader's site is cut off.
     pub fn new(scenario: &Scenario, cuts_off_leader: bool) -> Self {
         let rows = modes().map(|mode| PendingRow { mode, notes: Vec::new(), outcomes: Ok(Vec::new()) });
-        Self { plan: Plan::new(scenario, cuts_off_leader), rows: rows.collect() }
+        Self { plan: Plan::new(scenario, cuts_off_leader), rows: rows.collect(), has_stopped_runs: false }
     }
 
     /// Plays all trials on this thread.
@@ -83,7 +84,10 @@ impl Comparison {
         match result {
             Ok(outcome) => outcomes.iter_mut().for_each(|known| known.push(outcome.clone())),
             Err(Failure::Invalid(problem)) => *outcomes = Err(texts::invalid(problem)),
-            Err(Failure::TooManyEvents) => *outcomes = Err(texts::TOO_MANY_EVENTS.to_owned()),
+            Err(Failure::TooManyEvents) => {
+                *outcomes = Err(texts::TOO_MANY_EVENTS.to_owned());
+                self.has_stopped_runs = true;
+            }
         }
     }
 
@@ -101,6 +105,10 @@ impl Comparison {
             };
             Some(Row::new(mode, notes.clone(), runs))
         };
-        Table { rows: self.rows.iter().map_while(row).collect(), ..self.plan.empty_table() }
+        Table {
+            rows: self.rows.iter().map_while(row).collect(),
+            has_stopped_runs: self.has_stopped_runs,
+            ..self.plan.empty_table()
+        }
     }
 }

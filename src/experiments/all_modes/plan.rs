@@ -103,6 +103,7 @@ impl Plan {
             has_own_faults: !self.faults.is_empty(),
             notes: [note].into_iter().chain(self.notes.iter().cloned()).collect(),
             rows: Vec::new(),
+            has_stopped_runs: false,
         }
     }
 

@@ -15,6 +15,8 @@ pub struct Table {
     /// Sentences that say how the runs differ from the scenario.
     pub notes: Vec<String>,
     pub rows: Vec<Row>,
+    /// Whether a row has no numbers because its run reached the limit of events.
+    pub has_stopped_runs: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]

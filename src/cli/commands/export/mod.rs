@@ -26,7 +26,9 @@ pub(crate) fn export(options: &ExportOptions, read: ReadFile<'_>) -> Result<Repl
     }
     let session = Session::new(shared.scenario).map_err(|problems| sentences(source, &problems))?;
     let mut session = history_check::session_for(&options.format, session);
-    let warning = match session.seek(until, u64::MAX) {
+    let progress = session.seek(until, u64::MAX);
+    let code = warnings::exit_code(&session, progress);
+    let warning = match progress {
         Progress::TraceFull => warnings::stopped_early(&session, until),
         Progress::Reached | Progress::OutOfBudget => warnings::unplayed_steps(session.scenario(), until),
     };
@@ -36,11 +38,11 @@ pub(crate) fn export(options: &ExportOptions, read: ReadFile<'_>) -> Result<Repl
         }
         CSV => {
             let table = session.metrics().csv(Series::Operations, Time::ZERO, Time::MAX);
-            return Ok(Reply { error: warning, ..Reply::good(table) });
+            return Ok(Reply { code, out: table, error: warning });
         }
         SHIVIZ => {
             let log = history_check::write(&mut session, SHIVIZ)?;
-            return Ok(Reply { error: warning, ..Reply::good(log.text) });
+            return Ok(Reply { code, out: log.text, error: warning });
         }
         history => Format::find(history).expect("the arguments take no other"),
     };
@@ -50,7 +52,7 @@ pub(crate) fn export(options: &ExportOptions, read: ReadFile<'_>) -> Result<Repl
     let text = formats::write(format, &fitted.observations)
         .map_err(|unsayable| format!("{source}: can't be written as {}: {unsayable}\n", format.title()))?;
     let notes = fitted.notes.iter().map(|note| format!("{source}: {note}\n")).chain([warning]).collect();
-    Ok(Reply { error: notes, ..Reply::good(text) })
+    Ok(Reply { code, out: text, error: notes })
 }
 
 fn key(observations: &Observations, name: &str) -> Result<Key, String> {
@@ -118,7 +120,7 @@ mod tests {
             clients = [{ name = 'c1', pace = { kind = 'open', per_second = 2000 } }]";
         let words = ["export", "a.toml", "--format", "jsonl", "--key", "k1", "--until", "3000s"];
         let exported = with_files(&words, &[("a.toml", scenario)]);
-        assert!(exported.code == 0 && exported.error.contains("stopped early"), "{}", exported.error);
+        assert!(exported.code == 2 && exported.error.contains("stopped early"), "{}", exported.error);
     }
 
     #[test]

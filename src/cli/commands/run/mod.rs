@@ -34,7 +34,7 @@ use self::options::RunOptions;
 use crate::arguments::spelled;
 use crate::commands::sweep;
 use crate::input::{ReadFile, open};
-use crate::reply::{Reply, heading, sentences, table, wrapped};
+use crate::reply::{INCONCLUSIVE, Reply, heading, sentences, table, wrapped};
 use crate::{json, verdict, warnings};
 
 const MAIN_METRICS: [&str; 14] = [
@@ -66,8 +66,6 @@ const METERS: [&str; 6] = [
 ];
 /// The most steps that the summary lists.
 const STEPS_SHOWN: usize = 6;
-/// The exit code if `--fail-on` found nothing in a run that stopped at a limit.
-const INCONCLUSIVE: u8 = 2;
 
 struct Played {
     session: Session,
@@ -99,7 +97,7 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
     let fails = fail_on.is_some_and(|on| fails(&mut session, on) || full && on == "unknown");
     let code = if fails || session.cluster().error().is_some() || replay == Some("differs") {
         1
-    } else if full && fail_on.is_some() || fail_on.is_some_and(|check| is_unknown(&mut session, check)) {
+    } else if full || fail_on.is_some_and(|check| is_unknown(&mut session, check)) {
         INCONCLUSIVE
     } else {
         0

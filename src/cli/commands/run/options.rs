@@ -61,7 +61,7 @@ Exit code 1: a result matches --fail-on, or a shared run replayed differently.
   --fail-on guaranteed   the protocol violates a guarantee (alias: promised)
   --fail-on violated     any check fails, guaranteed or not (alias: broken)
   --fail-on unknown      any check fails or is inconclusive
-{}Exit code 2: no result matches --fail-on, but the run stopped at a limit.",
+{}Exit code 2: the run stopped at a limit, or the named check is unknown.",
         wrapped(
             &format!(
                 "--fail-on also takes the name of one check: {}.",

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use self::options::SweepOptions;
 use crate::arguments::spelled;
 use crate::input::{ReadFile, open};
-use crate::reply::{Reply, did_you_mean, heading, table};
+use crate::reply::{INCONCLUSIVE, Reply, did_you_mean, heading, table};
 use crate::{Watcher, json, threads, warnings};
 
 pub(crate) fn sweep(
@@ -46,7 +46,8 @@ pub(crate) fn sweep(
     error.push_str(&skip_warnings(&sweep, &results));
     let stopped = (0..sweep.cells()).filter_map(|cell| results.stop_warning(&sweep, cell));
     error.extend(stopped.map(|warning| format!("warning: {warning}\n")));
-    Ok(Reply { error, ..Reply::good(out) })
+    let code = if results.has_stopped_runs() { INCONCLUSIVE } else { 0 };
+    Ok(Reply { code, out, error })
 }
 
 /// A run that skipped a step, such as crashing the leader, would otherwise pass for one that survived it.
