@@ -135,7 +135,7 @@ texts! {
 // The work of nodes, and batches of clients.
 texts! {
     utilisation(node) = "Utilisation of {node}";
-    UTILISATION_MEANS = "The fraction of time this node was busy with messages or its disk, averaged over its workers";
+    UTILISATION_MEANS = "The fraction of time this node was busy with messages, averaged over its workers. Flushing the disk counts only with group_commit = false, because only then does a worker wait for it";
     queue_mean(node) = "Queue length at {node}, mean";
     QUEUE_MEAN_MEANS = "The average number of messages waiting at this node, not counting those being processed";
     queue_max(node) = "Queue length at {node}, max";

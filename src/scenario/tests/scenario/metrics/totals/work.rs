@@ -354,3 +354,21 @@ fn clients_feel_whether_copies_share_a_region() {
     }
     assert!(unserved[0] > 10.0 * unserved[1], "{unserved:?}");
 }
+
+#[test]
+fn a_flush_counts_as_utilisation_only_without_group_commit() {
+    let utilisation = |group_commit: bool| {
+        let mut scenario = one_node(1);
+        scenario.nodes[0] =
+            Node { fsync: Span::from_ms(5), group_commit, ..Node::new("n1", Position::default()) };
+        scenario.clients[0].pace = Pace::Open { per_second: 100.0 };
+        scenario.clients[0].mix = Mix { write: 1, ..Mix::default() };
+        let mut session = Session::new(scenario).expect("it is valid");
+        session.advance(Time::ZERO + Span::from_s(5), u64::MAX);
+        session.metrics().get("utilisation.n1").cloned().expect("every node has it")
+    };
+    let [shared, own] = [true, false].map(utilisation);
+    assert_eq!(shared.value, Some(0.0));
+    assert!(own.value.is_some_and(|busy| (0.4..0.6).contains(&busy)), "{own:?}");
+    assert!(own.meaning.contains("only with group_commit = false"), "{}", own.meaning);
+}
