@@ -57,11 +57,21 @@ impl Column {
         value.filter(|_| !self.has_too_few(run))
     }
 
+    /// Like [`Self::value`], but without a latency that describes only the few requests that survived.
+    pub fn comparable_value(self, run: &Outcome) -> Option<f64> {
+        let mostly_fails = match self {
+            Self::Read => run.read_coverage.mostly_fails,
+            Self::Write => run.write_coverage.mostly_fails,
+            _ => false,
+        };
+        self.value(run).filter(|_| !mostly_fails)
+    }
+
     fn has_too_few(self, run: &Outcome) -> bool {
         let requests = match self {
             Self::Fresh => run.meters.fresh.map(|fresh| fresh.requests),
             // A client that waits for each response sends few requests once some of them stall, and which ones it sends is
-            // luck. The share weights all clients equally, so one such client is enough.
+            // luck. The share then weights all clients equally, so one such client is enough.
             Self::Served => {
                 run.meters.fewest_of_partly_served.or(run.meters.served.map(|served| served.requests))
             }
@@ -122,7 +132,7 @@ impl Table {
     fn slowest_ms(&self) -> f64 {
         let healthy = self.rows.iter().flat_map(|row| &row.runs).map(|[healthy, _]| healthy);
         healthy
-            .flat_map(|run| [Column::Read.value(run), Column::Write.value(run)])
+            .flat_map(|run| [Column::Read, Column::Write].map(|column| column.comparable_value(run)))
             .flatten()
             .fold(0.0, f64::max)
     }

@@ -80,7 +80,9 @@ impl Table {
                     let runs = self
                         .half(0)
                         .filter(|(_, run)| is_safe(run) == wants_safe && run.meters.problem.is_none());
-                    runs.filter_map(|(_, run)| column.value(run)).reduce(f64::min).map(milliseconds)
+                    runs.filter_map(|(_, run)| column.comparable_value(run))
+                        .reduce(f64::min)
+                        .map(milliseconds)
                 };
                 Some(texts::latency_cost(requests, fastest(true)?, fastest(false)?))
             },

@@ -158,3 +158,39 @@ fn a_load_that_would_fill_the_history_is_refused_without_a_run() {
     assert!(too_much.table().rows.iter().all(|row| row.runs == Err(texts::TOO_MANY_EVENTS.to_owned())));
     assert!(with_load(49_000.0).next_trial(0).is_some(), "a lower load gets its run");
 }
+
+#[test]
+fn a_cell_weights_the_clients_by_their_load() {
+    let source = "protocol = { name = 'single' }
+        nodes = [{ name = 'n1' }]
+        clients = [
+            { name = 'near', pace = { kind = 'open', per_second = 40 } },
+            { name = 'far', x_km = 10000, pace = { kind = 'open', per_second = 10 } },
+        ]";
+    let healthy = trial::play(text::parse(source).unwrap(), &TRIAL).unwrap();
+    let read_ms = Column::Read.value(&healthy).unwrap();
+    assert!((19.0..24.0).contains(&read_ms), "{read_ms}");
+
+    let source = format!("{source}\nscript = [{{ at = '1s', action = 'cut', between = ['far', 'n1'] }}]");
+    let faulty = trial::play(text::parse(&source).unwrap(), &TRIAL).unwrap();
+    assert_eq!(Column::Served.value(&faulty), Some(0.8));
+}
+
+#[test]
+fn a_latency_is_not_comparable_if_most_requests_fail() {
+    let source = "protocol = { name = 'single' }
+        network = { loss = 0.5 }
+        nodes = [{ name = 'n1' }]
+        clients = [{ name = 'c', pace = { kind = 'open', per_second = 50 }, timeout_ms = 50, retries = 0 }]";
+    let run = trial::play(text::parse(source).unwrap(), &TRIAL).unwrap();
+    assert!(Column::Read.value(&run).is_some() && run.totals().read_latency.is_partial);
+    assert_eq!(Column::Read.comparable_value(&run), None);
+}
+
+#[test]
+fn the_table_says_whether_a_run_reached_its_limit() {
+    let mut comparison = Comparison::new(&three_cities(""), false);
+    assert!(!comparison.table().has_stopped_runs);
+    comparison.add(0, Err(Failure::TooManyEvents));
+    assert!(comparison.table().has_stopped_runs);
+}

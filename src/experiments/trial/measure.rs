@@ -6,14 +6,14 @@ use netsplit_scenario::Session;
 use netsplit_scenario::describe::units;
 use netsplit_scenario::metrics::lost_writes::{LostWrites, Paths, time_of};
 use netsplit_scenario::metrics::meters::throughput::Throughput;
-use netsplit_scenario::metrics::meters::{Estimate, Reading, Request, Window};
+use netsplit_scenario::metrics::meters::{Estimate, OfferedLoad, Reading, Request, Window};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{ClientId, OpId};
 use netsplit_sim::protocol::{Needs, Promise};
 use netsplit_sim::time::{Span, Time};
 
-use super::outcome::{Guarantee, Latency, Meters, NamedMetrics, Outcome, STEPS, Share, Totals};
+use super::outcome::{Coverage, Guarantee, Latency, Meters, NamedMetrics, Outcome, STEPS, Share, Totals};
 use super::{Failure, Period, diagnosis, frame, shard_map, texts};
 use crate::replication_modes;
 
@@ -21,13 +21,21 @@ use crate::replication_modes;
 const ENDING: Span = Span::from_s(3);
 
 pub(super) fn totals(session: &mut Session, in_steps: bool, outcome: &mut Outcome) {
-    let (period, clients) = (outcome.period, session.scenario().clients.len());
+    let period = outcome.period;
     let mut requests = session.requests(Window { to: period.end(), ..period.sent() });
     let rates = Throughput::of(&requests, period.sent(), period.end());
     (outcome.offered, outcome.throughput) = (rates.offered, rates.served);
     requests.retain(|request| period.sent().contains(request.called));
-    let at_step = |step| count(&requests, clients, Window { to: outcome.time_of(step), ..period.sent() });
+    let clients = session.scenario().clients.len();
+    let load = OfferedLoad::of(session.scenario());
+    let reading_at = |at: Time| {
+        // The requests of the period are followed beyond its end, but the load after it doesn't count.
+        let sent = Window { to: at.min(period.sent().to), ..period.sent() };
+        Reading::of(&requests, clients, Window { to: at, ..sent }).weighted_by(&load, sent)
+    };
+    let at_step = |step| count(&requests, &reading_at(outcome.time_of(step)));
     outcome.totals = (if in_steps { 0 } else { STEPS }..=STEPS).map(at_step).collect();
+    record_coverage(&reading_at(period.end()), outcome);
     count_losses(session, outcome);
     outcome.visible_ms = visible_ms(session, period);
     describe_design(session, outcome);
@@ -71,7 +79,8 @@ pub(super) fn after_repair(session: &Session, outcome: &mut Outcome) {
 /// Of all requests up to the playhead, without the lost writes.
 pub fn totals_so_far(session: &mut Session) -> Totals {
     let window = Window { from: Time::ZERO, to: session.now() };
-    count(&session.requests(window), session.scenario().clients.len(), window)
+    let requests = session.requests(window);
+    count(&requests, &Reading::by_load(&requests, session.scenario(), window))
 }
 
 /// A forged value counts as stale.
@@ -79,8 +88,17 @@ pub fn is_stale(read: &Request) -> bool {
     read.versions_behind > Some(0) || read.forged.is_some()
 }
 
-fn count(requests: &[Request], clients: usize, window: Window) -> Totals {
-    let reading = Reading::of(requests, clients, window);
+fn record_coverage(reading: &Reading, outcome: &mut Outcome) {
+    let coverage = |of_writes| Coverage {
+        mostly_fails: reading.mostly_fails(of_writes),
+        failed_clients: reading.failed_clients(of_writes).into_iter().map(|client| client.0).collect(),
+    };
+    outcome.read_coverage = coverage(false);
+    outcome.write_coverage = coverage(true);
+}
+
+fn count(requests: &[Request], reading: &Reading) -> Totals {
+    let window = reading.window;
     let sent = requests.iter().filter(|request| window.contains(request.called));
     let reads = sent.clone().filter(|request| {
         !request.is_write && request.succeeded && request.ended.is_some_and(|at| at <= window.to)
@@ -92,7 +110,8 @@ fn count(requests: &[Request], clients: usize, window: Window) -> Totals {
     let latency = |of_writes| Latency {
         ms: reading.latency_ms(of_writes, &|_| true).map(|mean| mean.value),
         is_partial: reading.measured_clients(of_writes).len() < reading.active_clients(of_writes)
-            || reading.unserved_clients(of_writes) > 0,
+            || reading.unserved_clients(of_writes) > 0
+            || reading.mostly_fails(of_writes),
     };
     Totals {
         requests: sent.clone().count(),
@@ -153,8 +172,9 @@ pub(super) fn meters(session: &mut Session, outcome: &mut Outcome) -> Result<(),
     let (window, clients) = (outcome.period.sent(), session.scenario().clients.len());
     let (requests, losses) = (session.requests(window), session.lost_writes());
     let (discarded, overwritten) = (losses.discarded.len(), losses.overwritten.len());
-    outcome.totals = vec![Totals { discarded, overwritten, ..count(&requests, clients, window) }];
-    let reading = Reading::of(&requests, clients, window);
+    let reading = Reading::by_load(&requests, session.scenario(), window);
+    outcome.totals = vec![Totals { discarded, overwritten, ..count(&requests, &reading) }];
+    record_coverage(&reading, outcome);
     let ending = Window { from: window.from.max(Time(window.to.0.saturating_sub(ENDING.0))), ..window };
     let share = |estimate: Estimate| Share { value: estimate.value, requests: estimate.samples };
     let served = reading.availability(None).map(share);
@@ -164,7 +184,10 @@ pub(super) fn meters(session: &mut Session, outcome: &mut Outcome) -> Result<(),
     outcome.meters = Meters {
         fresh: reading.fresh_reads().map(share),
         served,
-        fewest_of_partly_served: partly_served.map(|served| served.samples).min(),
+        fewest_of_partly_served: partly_served
+            .map(|served| served.samples)
+            .min()
+            .filter(|_| !reading.is_weighted_by_load()),
         has_failures: [false, true].map(|of_writes| reading.has_failures(of_writes)),
         recovers: Reading::of(&requests, clients, ending)
             .availability(None)

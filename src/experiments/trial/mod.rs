@@ -25,7 +25,7 @@ pub use costs::Costs;
 use crashes::{Crashes, Part};
 pub(crate) use measure::checker_of;
 pub use measure::{is_stale, totals_so_far};
-pub use outcome::{Guarantee, Latency, Meters, NamedMetrics, Outcome, Share, Totals};
+pub use outcome::{Coverage, Guarantee, Latency, Meters, NamedMetrics, Outcome, Share, Totals};
 
 /// A trial of [`Measure::Totals`], or one order of crashes, that needs more events is given up, because the user is waiting for it.
 const MOST_EVENTS: u64 = 1_000_000;

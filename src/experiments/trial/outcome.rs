@@ -15,6 +15,8 @@ pub struct Outcome {
     pub period: Period,
     /// One for each step, or only the final totals.
     pub(super) totals: Vec<Totals>,
+    pub read_coverage: Coverage,
+    pub write_coverage: Coverage,
     /// In requests per second.
     pub offered: f64,
     pub throughput: f64,
@@ -64,10 +66,19 @@ impl Outcome {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Latency {
-    /// The mean over the clients. `None` if no request succeeded.
+    /// The mean over the clients, weighted as in the meters. `None` if no request succeeded.
     pub ms: Option<f64>,
-    /// Whether some client's requests don't get through, so that the mean leaves them out.
+    /// Whether the mean leaves out a client whose requests don't get through, or most of the requests.
     pub is_partial: bool,
+}
+
+/// Says which of the period's reads, or writes, are missing from their latencies.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Coverage {
+    /// Whether most of them failed. The few that survive are usually the fastest, so their latency is never compared.
+    pub mostly_fails: bool,
+    /// The clients without any success.
+    pub failed_clients: Vec<u16>,
 }
 
 /// Of the period's requests, as far as they are known at some time.
@@ -100,12 +111,13 @@ impl Totals {
     }
 }
 
-/// The meters' reading of the period, as `netsplit run --window` prints it. Every client has the same weight.
+/// The meters' reading of the period, as `netsplit run --window` prints it, with the clients weighted by their load.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Meters {
     pub fresh: Option<Share>,
     pub served: Option<Share>,
-    /// The fewest requests of any client that was served only in part.
+    /// The fewest requests of any client that was served only in part. `None` if the clients are weighted by their load, because
+    /// a client with few requests then has little weight.
     pub fewest_of_partly_served: Option<u32>,
     /// Whether the latency of the reads, and of the writes, leaves out requests that weren't served.
     pub has_failures: [bool; 2],

@@ -123,9 +123,9 @@ impl PlayedRun {
         (0..).map(NodeId).take(self.runner.scenario.nodes.len()).map(|node| of(node).unwrap_or(0.0)).collect()
     }
 
-    /// The metrics of the lab's meters, followed by those of [`Metrics::window`].
+    /// The metrics of [`meters::list`], followed by those of [`Metrics::window`].
     pub fn window_metrics(&mut self, window: Window) -> Vec<Metric> {
-        let reading = Reading::of(&self.requests(window), self.runner.scenario.clients.len(), window);
+        let reading = Reading::by_load(&self.requests(window), &self.runner.scenario, window);
         let scenario = &self.runner.scenario;
         let steps = scenario.script.partition_point(|step| step.at < window.to);
         let mut list = meters::list(&reading, &scenario.placed_after(steps));

@@ -1,5 +1,6 @@
 //! The metrics' names and meanings, from sample runs that have all of them between them.
 
+use netsplit_gradebook::assignment::goals::OWN_MEASURES;
 use netsplit_scenario::format::text;
 use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::{Metric, Session};
@@ -24,6 +25,10 @@ sites = [{ name = "SITE", latitude = 0, longitude = 0 }]
 nodes = [{ name = "NODE", site = "SITE" }]
 clients = [{ name = "CLIENT", site = "SITE" }]
 script = [{ at = "500ms", action = "crash", node = "NODE" }, { at = "900ms", action = "restart", node = "NODE" }]"#;
+const WITH_UNEQUAL_LOAD: &str = r#"
+protocol = { name = "paxos" }
+nodes = [{ name = "NODE" }]
+clients = [{ name = "busy", pace = { kind = "open", per_second = 20 } }, { name = "quiet", pace = { kind = "open", per_second = 5 } }]"#;
 /// These kinds have the same metrics as `read` or `scan`.
 const LIKE_ANOTHER: [&str; 8] = ["write", "delete", "cas", "add", "insert", "remove", "query_all", "pair"];
 
@@ -40,13 +45,26 @@ pub(super) fn page() -> String {
     for name in ["meters.decision_ms", "meters.recovered_availability"] {
         assert!(meters.iter().any(|metric| metric.name == name), "the sample lacks {name}");
     }
+    let mut run = session(WITH_UNEQUAL_LOAD);
+    run.seek(to, u64::MAX);
+    let mut by_load = run.window_metrics(Window { from, to });
+    by_load.retain(|metric| metric.name.starts_with("by_load."));
+    assert!(by_load.iter().any(|metric| metric.name == "by_load.decision_ms"), "the sample has {by_load:?}");
+    let of_goals = OWN_MEASURES
+        .map(|[name, unit, meaning]| [format!("`{name}`"), unit.to_owned(), format!("{meaning}.")]);
     [
         "# Metrics\n\nLook up the name of a metric here, for `--json`, a sweep or a scene's condition. [Understand the numbers](../use/definitions.md) explains how they are measured.\n\n\
          `NODE`, `CLIENT` and `SITE` stand for a name. A metric of `read` also exists for `write`, `delete`, `cas`, `add`, `insert` and `remove`, and one of `scan` for `query_all` and `pair`. \
          A run has only those that apply to it: `netsplit sweep FILE` lists them.\n\n".to_owned(),
         section("The meters", "`netsplit run --window` prints these.", &rows(&meters)),
+        section(
+            "The meters, weighted by load",
+            "`netsplit run --window` adds these if every client that sends has an open pace, and their rates or mixes differ. The lab and `netsplit compare` then show these values.",
+            &rows(&by_load),
+        ),
         section("The whole run", "", &rows(&unsharded)),
         section("Sharding and jobs", "", &rows(&sharded)),
+        section("Goals", "Only the goals of an assignment can use these.", &table(["name", "unit", "meaning"], of_goals)),
     ]
     .concat()
 }

@@ -56,13 +56,17 @@ const MAIN_METRICS: [&str; 14] = [
 /// The kinds of multi-key request, and the metrics that the summary adds for each kind that occurred.
 const QUERY_KINDS: [&str; 3] = ["scan", "query_all", "pair"];
 const QUERY_METRICS: [&str; 4] = ["count", "exact", "p50_ms", "p99_ms"];
-const METERS: [&str; 6] = [
+const METERS: [&str; 10] = [
     "meters.decision_ms",
     "meters.write_ms",
     "meters.write_unserved_clients",
     "meters.read_ms",
     "meters.fresh_reads",
     "meters.availability",
+    "by_load.decision_ms",
+    "by_load.write_ms",
+    "by_load.read_ms",
+    "by_load.availability",
 ];
 /// The most steps that the summary lists.
 const STEPS_SHOWN: usize = 6;

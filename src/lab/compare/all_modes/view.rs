@@ -57,11 +57,12 @@ impl AllModes {
     pub fn notes(&self) -> String {
         let slowest_read = |is_raft: bool| {
             let rows = self.table.rows.iter().filter(|row| (row.mode == "raft") == is_raft);
-            rows.filter_map(|row| Column::Read.value(&row.runs.as_ref().ok()?[0])).fold(0.0, f64::max)
+            rows.filter_map(|row| Column::Read.comparable_value(&row.runs.as_ref().ok()?[0]))
+                .fold(0.0, f64::max)
         };
         let notes = self.table.footnotes();
         let [others, raft] = [false, true].map(slowest_read);
-        if raft > others && Quantity::Milliseconds.differs([others, raft]) {
+        if others > 0.0 && raft > others && Quantity::Milliseconds.differs([others, raft]) {
             format!("{} {notes}", texts::SLOW_RAFT_READS)
         } else {
             notes

@@ -87,7 +87,7 @@ pub fn table(runs: &mut Runs, quantity: &'static str) -> CompareTable {
     let from = runs.iter().filter_map(|run| first_change(&run.session)).min().unwrap_or(Time::ZERO);
     let [a, b] = runs.each_mut().map(|Run { session, .. }| {
         let window = Window { from, to: session.now().max(from) };
-        let reading = Reading::of(&session.requests(window), session.scenario().clients.len(), window);
+        let reading = Reading::by_load(&session.requests(window), session.scenario(), window);
         let rows = checks::metric_rows(&metrics(session, &reading), &[]);
         (checks::check_results(session, None), rows, reading)
     });
@@ -108,8 +108,12 @@ pub fn table(runs: &mut Runs, quantity: &'static str) -> CompareTable {
 /// The metrics of the whole run, and two that the meters measure in `reading`.
 fn metrics(session: &mut Session, reading: &Reading) -> Vec<Metric> {
     let mut metrics = session.metrics().list().to_vec();
-    let of_meters = meters::list(reading, session.scenario()).into_iter();
-    metrics.extend(of_meters.filter(|metric| [AVAILABILITY, FORGED_READS].contains(&metric.name.as_str())));
+    let of_meters = meters::list(reading, session.scenario());
+    let find = |name: &str| of_meters.iter().find(|metric| metric.name == name).cloned();
+    metrics.extend(find(FORGED_READS));
+    // The two runs share this row, even if only one of them has clients with different loads.
+    let availability = find(&reading.metric("availability"));
+    metrics.extend(availability.map(|metric| Metric { name: AVAILABILITY.to_owned(), ..metric }));
     for metric in &mut metrics {
         // Next to the meters, the plain word has to mean what it means there.
         metric.title = match (metric.name.as_str(), reading.window.from) {
@@ -122,11 +126,14 @@ fn metrics(session: &mut Session, reading: &Reading) -> Vec<Metric> {
     metrics
 }
 
-/// A latency leaves out the clients that are blocked. So it is neither better nor worse if the runs serve different clients.
+/// A latency leaves out the requests that fail. So it is neither better nor worse if the runs serve different clients, or if
+/// most requests of one run fail.
 fn withhold_unfair_trends(rows: &mut [MetricComparison], readings: [&Reading; 2]) {
     for (prefix, of_writes) in [("write.", true), ("read.", false)] {
         let [a, b] = readings.map(|reading| reading.measured_clients(of_writes));
-        if a == b || readings.iter().all(|reading| reading.unserved_clients(of_writes) == 0) {
+        let has_same_clients =
+            a == b || readings.iter().all(|reading| reading.unserved_clients(of_writes) == 0);
+        if has_same_clients && !readings.iter().any(|reading| reading.mostly_fails(of_writes)) {
             continue;
         }
         for row in rows.iter_mut().filter(|row| row.trend != Trend::Same) {

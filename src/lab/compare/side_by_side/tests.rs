@@ -467,3 +467,26 @@ fn both_runs_stay_in_lockstep_under_any_actions() {
         assert_eq!(alone.run(Side::A).session.hash(), hash, "{side:?}");
     }
 }
+
+#[test]
+fn a_latency_is_not_compared_if_most_requests_of_a_run_fail() {
+    let scenario = |loss: f64, x_km: u32| {
+        let source = format!(
+            "protocol = {{ name = 'single' }}
+            network = {{ loss = {loss} }}
+            nodes = [{{ name = 'n1' }}]
+            clients = [{{ name = 'c', x_km = {x_km}, pace = {{ kind = 'open', per_second = 50 }}, timeout_ms = 50, retries = 0 }}]"
+        );
+        let mut run =
+            crate::state::run::Run::new(netsplit_scenario::format::text::parse(&source).unwrap()).unwrap();
+        run.session.advance(Time(3_000_000_000), u64::MAX);
+        run
+    };
+    let mut lab = comparing();
+    lab.workspace.runs[Side::A] = scenario(0.0, 2_000);
+    lab.workspace.runs[Side::B] = scenario(0.5, 100);
+    let table = table(&mut lab);
+    let median =
+        table.metrics.iter().find(|row| row.figure.metric.name == "read.p50_ms").expect("there were reads");
+    assert!(!median.is_comparable && median.trend == Trend::Same, "{median:?}");
+}

@@ -96,13 +96,14 @@ impl<'a> Pair<'a> {
         }
     }
 
-    /// `None` unless both are measured. Two means over different clients say nothing about the design.
+    /// `None` unless both are measured. Two means over different clients, or over the few requests that survive, say nothing
+    /// about the design.
     pub(super) fn times(self, measure: Measure) -> Option<[f64; 2]> {
         let whole = |latency: Latency| latency.ms.filter(|_| !latency.is_partial);
         let [old, new] = self.both(|outcome| match measure {
             Measure::WriteTime => whole(outcome.totals().write_latency),
             Measure::ReadTime => whole(outcome.totals().read_latency),
-            _ => outcome.visible_ms,
+            _ => outcome.visible_ms.filter(|_| !outcome.write_coverage.mostly_fails),
         });
         Some([old?, new?])
     }

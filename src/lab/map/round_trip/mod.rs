@@ -15,7 +15,7 @@ use netsplit_scenario::request_trace::{RequestTrace, Spent};
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::Status;
-use netsplit_sim::ids::Endpoint;
+use netsplit_sim::ids::{ClientId, Endpoint};
 use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Span;
 
@@ -190,7 +190,7 @@ fn mean(values: &mut dyn Iterator<Item = f64>) -> Option<f64> {
 }
 
 impl Map<'_> {
-    /// During a drag: the latency that recent writes would have with the new distances, as the mean over the clients. A trace
+    /// During a drag: the latency that recent writes would have with the new distances, weighted as in the meter. A trace
     /// can't tell how a long wait changes, such as for a lock or an election, so those writes are left out. Returns `None` if
     /// that is most of them.
     pub fn estimated_write_ms(&self) -> Option<f64> {
@@ -206,7 +206,15 @@ impl Map<'_> {
             let at_nodes = trace.latency().as_ms() - trace.total(Spent::Network).as_ms();
             Some(distances.write(Rc::clone(trace)).filter(|_| !has_waited(trace))?.wire_ms + at_nodes)
         };
-        mean(&mut clients.iter().filter_map(|writes| mean(&mut writes.iter().filter_map(latency_ms))))
+        let mut sum = 0.0;
+        let mut weights = 0.0;
+        for (client, writes) in (0..).map(ClientId).zip(&clients) {
+            let Some(ms) = mean(&mut writes.iter().filter_map(latency_ms)) else { continue };
+            let weight = self.run.account.reading.weight(client, Some(true));
+            sum += weight * ms;
+            weights += weight;
+        }
+        (weights > 0.0).then(|| sum / weights)
     }
 
     /// One recent write of each client whose writes can still take the same path, the slowest first.

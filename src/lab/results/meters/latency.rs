@@ -53,7 +53,7 @@ pub(super) fn measure(
         for source in &mut included {
             let run = &runs[source.side];
             excluded.remove_from(&mut source.requests, run);
-            source.readings = numbers::readings(&source.requests, run.names.clients.len(), &source.windows);
+            source.readings = numbers::readings(&source.requests, run.session.scenario(), &source.windows);
         }
         included
     });
@@ -66,7 +66,7 @@ pub(super) fn measure(
             let run = &mut runs[Side::A];
             let mut requests = run.session.requests(before.window);
             excluded.remove_from(&mut requests, run);
-            headline.compare_with(&Reading::of(&requests, run.names.clients.len(), before.window), &[]);
+            headline.compare_with(&Reading::by_load(&requests, run.session.scenario(), before.window), &[]);
         }
         (None, Some(before), None) => headline.compare_with(before, &[]),
         (None, None, _) => {}

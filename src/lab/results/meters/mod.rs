@@ -23,7 +23,7 @@ pub(crate) mod throughput;
 pub mod timeline;
 mod under_load;
 
-use netsplit_scenario::metrics::meters::{Reading, Request, Window};
+use netsplit_scenario::metrics::meters::{OfferedLoad, Reading, Request, Window};
 use netsplit_sim::ids::{ClientId, Key, OpId};
 use netsplit_sim::time::{Span, Time};
 
@@ -258,9 +258,9 @@ impl Meters {
         }
 
         let run = &mut runs[Side::A];
-        let clients = run.names.clients.len();
         let before = windows.before.filter(|_| !is_comparing);
-        let before = before.map(|window| Reading::of(&run.session.requests(window), clients, window));
+        let before = before
+            .map(|window| Reading::by_load(&run.session.requests(window), run.session.scenario(), window));
         let [mut consistency, mut availability] = headlines.pop().expect("there is at least one run");
         if let Some([consistency_of_a, availability_of_a]) = headlines.pop() {
             consistency.put_beside(consistency_of_a);
@@ -347,6 +347,7 @@ fn source(run: &mut Run, side: Side, axis: Window, conflicts: &[Key]) -> Source 
         _ => texts::conflicts(conflicts.len()),
     };
     let gone = gone.into_iter().filter_map(in_view).collect();
-    let readings = numbers::readings(&requests, run.names.clients.len(), &windows);
-    Source { side, requests, readings, windows, gone, counts, unserved_clients, conflict }
+    let readings = numbers::readings(&requests, run.session.scenario(), &windows);
+    let load = OfferedLoad::of(run.session.scenario());
+    Source { side, requests, readings, load, windows, gone, counts, unserved_clients, conflict }
 }

@@ -1,5 +1,6 @@
 //! The large number of each meter, and its warning.
 
+use netsplit_scenario::Scenario;
 use netsplit_scenario::metrics::meters::{Estimate, Reading, Request, Window};
 use netsplit_scenario::model::Client;
 
@@ -93,14 +94,18 @@ impl Number {
                     Self { is_partial, ..number }
                 };
             }
-            Kind::Consistency => ("meters.weighted_fresh_reads", reading.weighted_fresh_reads(), Tone::Stale),
-            Kind::Availability => {
-                ("meters.weighted_availability", reading.weighted_availability(clients, None), Tone::Failed)
+            Kind::Consistency => {
+                (reading.metric("weighted_fresh_reads"), reading.weighted_fresh_reads(), Tone::Stale)
             }
+            Kind::Availability => (
+                reading.metric("weighted_availability"),
+                reading.weighted_availability(clients, None),
+                Tone::Failed,
+            ),
             // A reading has no rates.
-            Kind::Throughput => ("", None, Tone::None),
+            Kind::Throughput => (String::new(), None, Tone::None),
         };
-        Self::fraction(metric, estimate, reading.window, trouble)
+        Self::fraction(&metric, estimate, reading.window, trouble)
     }
 
     /// `trouble` is its tone below 100%.
@@ -124,7 +129,7 @@ impl Number {
             Some(Estimate { value, .. }) => (milliseconds(value), "ms", Tone::Latency),
             None => (units::NO_SAMPLE.to_owned(), "", Tone::None),
         };
-        let metric = reading.latency_metric(of_writes).to_owned();
+        let metric = reading.latency_metric(of_writes);
         Self { metric, estimate, window: reading.window, text, unit, tone, is_partial: false }
     }
 
@@ -187,8 +192,8 @@ impl Headline {
 }
 
 /// The readings of the recent window and of the trailing one.
-pub(super) fn readings(requests: &[Request], clients: usize, windows: &Windows) -> [Reading; 2] {
-    [windows.recent, windows.trailing].map(|window| Reading::of(requests, clients, window))
+pub(super) fn readings(requests: &[Request], scenario: &Scenario, windows: &Windows) -> [Reading; 2] {
+    [windows.recent, windows.trailing].map(|window| Reading::by_load(requests, scenario, window))
 }
 
 /// One number of one run.

@@ -9,7 +9,7 @@ use crate::{Metric, Scenario};
 texts! {
     latency(kind) = "Mean {kind} latency, every client weighted equally";
     latency_of(kind, who) = "Mean {kind} latency, {who}";
-    LATENCY_MEANS = "The mean of the clients' mean latencies, for requests that started and succeeded in the window";
+    LATENCY_MEANS = "The mean of the clients' mean latencies, for requests that started and succeeded in the window. Every client has the same weight";
     DECISION_MEANS = "The mean write latency, without the writes that were refused because another value was chosen";
     unserved(kind) = "Clients with blocked {kind}s";
     UNSERVED_MEANS = "Clients with a failed or waiting request, and no success in the window or for a second";
@@ -25,7 +25,10 @@ texts! {
     RECOVERED_MEANS = "The availability without earlier requests of the clients that are served again";
     WEIGHTED_FRESH = "Fresh reads, every client weighted equally";
     weighted(kind) = "{kind} sent in the window that succeed within 1 s";
-    WEIGHTED_MEANS = "The fraction of requests that succeeded within a second, as in the lab’s meter. Every client has the same weight, and its reads and writes have their configured shares";
+    WEIGHTED_MEANS = "The fraction of requests that succeeded within a second. Every client has the same weight, and its reads and writes have their configured shares";
+    by_load(title) = "{title}, clients weighted by load";
+    mean_latency(kind) = "Mean {kind} latency";
+    BY_LOAD_MEANS = "Like the metric of the same name under “meters”, but each client is weighted by its rate of these requests, as in the lab’s meters and tables";
     REQUESTS = "Requests";
     WRITES = "Writes";
     READS = "Reads";
@@ -36,7 +39,37 @@ const KINDS: [(&str, bool); 2] = [("write", true), ("read", false)];
 /// Selects the clients of a mean.
 type Includes<'a> = &'a dyn Fn(ClientId) -> bool;
 
+/// The metrics `meters.*`, and `by_load.*` if the reading's clients have different weights.
 pub fn list(reading: &Reading, scenario: &Scenario) -> Vec<Metric> {
+    let mut list = with_equal_weights(&Reading { weights: None, ..reading.clone() }, scenario);
+    if reading.is_weighted_by_load() {
+        list.extend(with_load_weights(reading, scenario));
+    }
+    list
+}
+
+/// Only the quantities that the lab shows.
+fn with_load_weights(reading: &Reading, scenario: &Scenario) -> Vec<Metric> {
+    let mut list = Vec::new();
+    let mut add = |quantity: &str, title: String, unit, estimate: Option<Estimate>| {
+        let name = reading.metric(quantity);
+        let value = estimate.map(|estimate| estimate.value);
+        list.push(Metric { name, title: by_load(title), unit, value, meaning: BY_LOAD_MEANS });
+    };
+    if reading.has_outvoted_writes() {
+        add("decision_ms", mean_latency("decision"), "ms", reading.latency_ms(true, &|_| true));
+    }
+    for (kind, of_writes) in KINDS {
+        add(&format!("{kind}_ms"), mean_latency(kind), "ms", reading.response_ms(of_writes, &|_| true));
+    }
+    add("availability", available(REQUESTS), "share", reading.availability(None));
+    add("weighted_fresh_reads", FRESH.to_owned(), "share", reading.weighted_fresh_reads());
+    let served = reading.weighted_availability(&scenario.clients, None);
+    add("weighted_availability", weighted(REQUESTS), "share", served);
+    list
+}
+
+fn with_equal_weights(reading: &Reading, scenario: &Scenario) -> Vec<Metric> {
     let mut list = Vec::new();
     let mut add = |name: String, title: String, unit, value: Option<f64>, meaning| {
         list.push(Metric { name: format!("meters.{name}"), title, unit, value, meaning });

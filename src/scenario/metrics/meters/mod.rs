@@ -1,11 +1,14 @@
 //! The metrics behind the lab's three meters: latency, consistency and availability in a window of time.
 //!
-//! They differ from [`crate::metrics`] in two ways, so that a blocked client can't make a run look better. Every client
-//! has the same weight, however few requests it sends. And a request that is still waiting counts against availability.
+//! They differ from [`crate::metrics`] in two ways, so that a blocked client can't make a run look better. A client's
+//! weight doesn't depend on how many of its requests get through. And a request that is still waiting counts against availability.
+//!
+//! The metrics `meters.*` weight every client equally. The lab weights clients by the load that they offer: see [`Reading::by_load`].
 //!
 //! A reading depends only on what had happened by the end of its window, so it never changes afterwards.
 
 mod list;
+mod offered;
 #[cfg(test)]
 mod tests;
 pub mod throughput;
@@ -19,6 +22,7 @@ use netsplit_sim::time::{Span, Time};
 use crate::metrics::Point;
 
 pub use list::list;
+pub use offered::OfferedLoad;
 
 /// A request is served if it succeeds within this time.
 pub const DEADLINE: Span = Span::from_s(1);
@@ -186,6 +190,8 @@ struct Outcomes {
     unserved: u32,
     /// The part of `unserved` that was called before the window.
     unserved_earlier: u32,
+    /// The part of `unserved` that succeeded after the deadline.
+    late: u32,
     last_success: Option<Time>,
     /// When the latest request was called that failed or has waited for long.
     last_trouble: Option<Time>,
@@ -197,13 +203,15 @@ pub struct Reading {
     pub window: Window,
     /// By client: its reads, then its writes.
     clients: Vec<[Outcomes; 2]>,
+    /// In the same order. `None` if every client has the same weight.
+    weights: Option<Vec<[f64; 2]>>,
 }
 
 impl Reading {
     /// Counts the requests that were called in the window. Earlier ones count only if they failed in it or are still waiting
-    /// at its end: a response that was already in flight says nothing about the time after a fault.
+    /// at its end: a response that was already in flight says nothing about the time after a fault. Every client has the same weight.
     pub fn of(requests: &[Request], clients: usize, window: Window) -> Self {
-        let mut reading = Self { window, clients: vec![Default::default(); clients] };
+        let mut reading = Self { window, clients: vec![Default::default(); clients], weights: None };
         // In a short window, a client is missing from the mean long before the deadline.
         let long = DEADLINE.min(Span(window.to.since(window.from).0 / 2));
         for request in requests.iter().filter(|request| request.overlaps(window)) {
@@ -221,6 +229,7 @@ impl Reading {
                 }
                 outcomes.last_success = outcomes.last_success.max(ended);
                 *(if took <= DEADLINE { &mut outcomes.served } else { &mut outcomes.unserved }) += 1;
+                outcomes.late += u32::from(took > DEADLINE);
                 if let Some(behind) = request.versions_behind {
                     outcomes.checked += 1;
                     outcomes.fresh += u32::from(behind == 0 && request.forged.is_none());
@@ -243,7 +252,8 @@ impl Reading {
         let own = |(id, client): (ClientId, &[Outcomes; 2])| {
             if clients.contains(&id) { *client } else { Default::default() }
         };
-        Self { window: self.window, clients: (0..).map(ClientId).zip(&self.clients).map(own).collect() }
+        let clients = (0..).map(ClientId).zip(&self.clients).map(own).collect();
+        Self { window: self.window, clients, weights: self.weights.clone() }
     }
 
     /// Leaves out the failures of requests from before the window, if their client's later requests of that
@@ -268,13 +278,19 @@ impl Reading {
     /// were [outvoted](Request::is_outvoted).
     pub fn latency_ms(&self, of_writes: bool, includes: &dyn Fn(ClientId) -> bool) -> Option<Estimate> {
         let clients = self.outcomes(of_writes).filter(|(client, _)| includes(*client));
-        mean_of(&mut clients.filter_map(|(_, outcomes)| outcomes.latency_ms.mean()))
+        self.mean_of(
+            Some(of_writes),
+            &mut clients.map(|(client, outcomes)| (client, outcomes.latency_ms.mean())),
+        )
     }
 
     /// Like [`Self::latency_ms`], but with the writes that were outvoted.
     fn response_ms(&self, of_writes: bool, includes: &dyn Fn(ClientId) -> bool) -> Option<Estimate> {
         let clients = self.outcomes(of_writes).filter(|(client, _)| includes(*client));
-        mean_of(&mut clients.filter_map(|(_, outcomes)| outcomes.response_ms.mean()))
+        self.mean_of(
+            Some(of_writes),
+            &mut clients.map(|(client, outcomes)| (client, outcomes.response_ms.mean())),
+        )
     }
 
     /// Whether any write was [outvoted](Request::is_outvoted).
@@ -282,13 +298,19 @@ impl Reading {
         self.outcomes(true).any(|(_, writes)| writes.response_ms.count > writes.latency_ms.count)
     }
 
+    /// The name that [`list()`] gives to a quantity of this reading, such as `read_ms`.
+    pub fn metric(&self, quantity: &str) -> String {
+        let family = if self.is_weighted_by_load() { "by_load" } else { "meters" };
+        format!("{family}.{quantity}")
+    }
+
     /// The name that [`list()`] gives to [`Self::latency_ms`] of all clients.
-    pub fn latency_metric(&self, of_writes: bool) -> &'static str {
-        match of_writes {
-            true if self.has_outvoted_writes() => "meters.decision_ms",
-            true => "meters.write_ms",
-            false => "meters.read_ms",
-        }
+    pub fn latency_metric(&self, of_writes: bool) -> String {
+        self.metric(match of_writes {
+            true if self.has_outvoted_writes() => "decision_ms",
+            true => "write_ms",
+            false => "read_ms",
+        })
     }
 
     /// The clients whose writes or reads don't get through: none has succeeded in the window, or for a second.
@@ -304,6 +326,27 @@ impl Reading {
     pub fn has_failures(&self, of_writes: bool) -> bool {
         let mut outcomes = self.clients.iter().map(|client| client[usize::from(of_writes)]);
         outcomes.any(|outcomes| outcomes.unserved > 0 && outcomes.last_trouble.is_some())
+    }
+
+    /// Whether most writes or reads have failed, so that their latency describes only the few that survived. A late success
+    /// is no failure here, because the latency includes it.
+    pub fn mostly_fails(&self, of_writes: bool) -> bool {
+        let mut succeeded = 0;
+        let mut failed = 0;
+        for (_, outcomes) in self.outcomes(of_writes) {
+            succeeded += outcomes.response_ms.count;
+            failed += outcomes.unserved - outcomes.late;
+        }
+        failed > succeeded
+    }
+
+    /// The clients that are missing from the mean latency, because none of their writes or reads has succeeded.
+    pub fn failed_clients(&self, of_writes: bool) -> Vec<ClientId> {
+        let has_failed = |outcomes: &Outcomes| outcomes.unserved > 0 && outcomes.last_success.is_none();
+        self.outcomes(of_writes)
+            .filter(|(_, outcomes)| has_failed(outcomes))
+            .map(|(client, _)| client)
+            .collect()
     }
 
     /// The clients that are in the mean latency.
@@ -350,7 +393,7 @@ impl Reading {
     /// The mean over the clients of the fraction of each one's requests that were served. `None` means reads and writes.
     pub fn availability(&self, of_writes: Option<bool>) -> Option<Estimate> {
         let kinds = of_writes.map_or(0..2, |writes| usize::from(writes)..usize::from(writes) + 1);
-        mean_of(&mut self.clients.iter().filter_map(|client| {
+        let of_client = |client: &[Outcomes; 2]| {
             let served: u32 = client[kinds.clone()].iter().map(|outcomes| outcomes.served).sum();
             let samples =
                 served + client[kinds.clone()].iter().map(|outcomes| outcomes.unserved).sum::<u32>();
@@ -359,17 +402,26 @@ impl Reading {
                 variance: 0.0,
                 samples,
             })
-        }))
+        };
+        self.mean_of(of_writes, &mut (0..).map(ClientId).zip(self.clients.iter().map(of_client)))
     }
-}
 
-fn mean_of(estimates: &mut dyn Iterator<Item = Estimate>) -> Option<Estimate> {
-    let (mut count, mut value, mut variance, mut samples) = (0.0, 0.0, 0.0, 0);
-    for estimate in estimates {
-        count += 1.0;
-        value += estimate.value;
-        variance += estimate.variance;
-        samples += estimate.samples;
+    /// The mean over the clients that have an estimate, each with its [weight](Self::weight).
+    fn mean_of(
+        &self,
+        of_writes: Option<bool>,
+        estimates: &mut dyn Iterator<Item = (ClientId, Option<Estimate>)>,
+    ) -> Option<Estimate> {
+        let mut sum = Estimate { value: 0.0, variance: 0.0, samples: 0 };
+        let mut all = 0.0;
+        for (client, estimate) in estimates {
+            let Some(estimate) = estimate else { continue };
+            let weight = self.weight(client, of_writes);
+            all += weight;
+            sum.value += weight * estimate.value;
+            sum.variance += weight * weight * estimate.variance;
+            sum.samples += estimate.samples;
+        }
+        (all > 0.0).then(|| Estimate { value: sum.value / all, variance: sum.variance / (all * all), ..sum })
     }
-    (count > 0.0).then(|| Estimate { value: value / count, variance: variance / (count * count), samples })
 }

@@ -38,6 +38,74 @@ fn a_slow_client_has_the_same_weight_as_a_busy_one() {
     assert_eq!(value(reading(&requests, 0, 500).latency_ms(true, &|_| true)), Some(200.0));
 }
 
+/// Two clients whose writes take 10 and 110 ms, from 0 to 2 s. Each argument is a part of a scenario file.
+fn with_load(first: &str, second: &str, script: &str) -> (Reading, crate::Scenario) {
+    let source = format!(
+        "protocol = {{ name = 'single' }}\nnodes = [{{ name = 'n1' }}]\n\
+        clients = [{{ name = 'a', {first} }}, {{ name = 'b', {second} }}]\nscript = [{script}]"
+    );
+    let scenario = crate::format::text::parse(&source).expect("it is valid");
+    let requests = [write(0, 0, Some(10)), write(1, 1_500, Some(1_610))];
+    (Reading::by_load(&requests, &scenario, Window { from: at(0), to: at(2_000) }), scenario)
+}
+
+fn open(per_second: u32) -> String {
+    format!("pace = {{ kind = 'open', per_second = {per_second} }}, mix = {{ write = 1 }}")
+}
+
+fn write_ms(first: &str, second: &str, script: &str) -> f64 {
+    let ms = value(with_load(first, second, script).0.latency_ms(true, &|_| true)).expect("they write");
+    libm::round(1e6 * ms) / 1e6
+}
+
+#[test]
+fn a_client_is_weighted_by_its_rate_of_that_kind_of_request() {
+    assert_eq!(write_ms(&open(30), &open(10), ""), 35.0);
+    let mostly_reads = "pace = { kind = 'open', per_second = 100 }, mix = { read = 9, write = 1 }";
+    assert_eq!(write_ms(mostly_reads, &open(30), ""), 85.0);
+}
+
+#[test]
+fn a_rate_counts_only_while_it_applies() {
+    let pace = |client: &str, pace: &str| {
+        format!("{{ at = '1s', action = 'set-pace', client = '{client}', pace = {pace} }}")
+    };
+    let raised = pace("b", "{ kind = 'open', per_second = 50 }");
+    assert_eq!(write_ms(&open(10), &open(10), &raised), 85.0);
+    let added = pace("b", "{ kind = 'open', per_second = 20 }");
+    assert_eq!(write_ms(&open(30), "pace = { kind = 'absent' }, mix = { write = 1 }", &added), 35.0);
+    assert_eq!(write_ms(&open(10), &open(15), &pace("a", "{ kind = 'absent' }")), 85.0);
+    assert_eq!(write_ms(&open(30), &format!("{}, operations = 20", open(500)), ""), 35.0);
+}
+
+#[test]
+fn the_weights_are_equal_unless_every_client_has_an_open_pace() {
+    assert_eq!(write_ms(&open(30), "pace = { kind = 'closed', think_ms = 100 }", ""), 60.0);
+    assert_eq!(write_ms(&open(30), "pace = { kind = 'silent' }", ""), 60.0);
+    let waits_later =
+        "{ at = '1s', action = 'set-pace', client = 'b', pace = { kind = 'closed', think_ms = 1 } }";
+    assert_eq!(write_ms(&open(30), &open(10), waits_later), 60.0);
+}
+
+#[test]
+fn the_metrics_of_the_meters_keep_their_equal_weights() {
+    let metric = |second: u32, name: &str| {
+        let (reading, scenario) = with_load(&open(30), &open(second), "");
+        list(&reading, &scenario).into_iter().find(|metric| metric.name == name)?.value
+    };
+    assert_eq!([metric(10, "meters.write_ms"), metric(10, "by_load.write_ms")], [Some(60.0), Some(35.0)]);
+    assert_eq!([metric(30, "meters.write_ms"), metric(30, "by_load.write_ms")], [Some(60.0), None]);
+}
+
+#[test]
+fn most_requests_fail_only_if_the_latency_leaves_them_out() {
+    let failed = Request { succeeded: false, ..write(1, 0, Some(30)) };
+    let late = write(1, 0, Some(1_500));
+    assert!(reading(&[write(0, 0, Some(1)), failed, failed], 0, 2_000).mostly_fails(true));
+    assert!(!reading(&[write(0, 0, Some(1)), failed], 0, 2_000).mostly_fails(true));
+    assert!(!reading(&[write(0, 0, Some(1)), late, late], 0, 2_000).mostly_fails(true));
+}
+
 #[test]
 fn a_waiting_client_is_unserved_although_it_sends_nothing_more() {
     let mut requests: Vec<Request> = (0..400).map(|n| write(0, n * 10, Some(n * 10 + 10))).collect();

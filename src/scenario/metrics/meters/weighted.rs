@@ -1,13 +1,14 @@
-//! Consistency and availability for short windows. Every client has the same weight, and its reads and writes have their configured
+//! Consistency and availability for short windows. Each client's reads and writes have their configured
 //! shares, so a number doesn't change just because one kind of request happened to be more frequent.
 
+use netsplit_sim::ids::ClientId;
 use netsplit_sim::setup::{Mix, Pace};
 
-use super::{Estimate, Outcomes, Reading, mean_of};
+use super::{Estimate, Outcomes, Reading};
 use crate::model::Client;
 
 /// The weights of reads and of writes.
-fn shares(mix: Mix) -> [f64; 2] {
+pub(super) fn shares(mix: Mix) -> [f64; 2] {
     let Mix { read, scan, query_all, write, cas, add, insert, remove, delete, pair } = mix;
     let sum = |weights: &[u16]| weights.iter().copied().map(f64::from).sum();
     [sum(&[read, scan, query_all]), sum(&[write, cas, add, insert, remove, delete, pair])]
@@ -27,17 +28,20 @@ impl Outcomes {
 impl Reading {
     /// The mean over the clients of the fraction of each one's reads that were fresh.
     pub fn weighted_fresh_reads(&self) -> Option<Estimate> {
-        mean_of(&mut self.outcomes(false).filter(|(_, reads)| reads.checked > 0).map(|(_, reads)| Estimate {
-            value: f64::from(reads.fresh) / f64::from(reads.checked),
-            variance: 0.0,
-            samples: reads.checked,
-        }))
+        let fresh = |reads: &Outcomes| {
+            (reads.checked > 0).then(|| Estimate {
+                value: f64::from(reads.fresh) / f64::from(reads.checked),
+                variance: 0.0,
+                samples: reads.checked,
+            })
+        };
+        self.mean_of(Some(false), &mut self.outcomes(false).map(|(client, reads)| (client, fresh(reads))))
     }
 
     /// The fraction of the requests sent in the window that were served. `None` means reads and writes.
     pub fn weighted_availability(&self, clients: &[Client], of_writes: Option<bool>) -> Option<Estimate> {
         let (mut served, mut all, mut samples) = (0.0, 0.0, 0);
-        for (outcomes, client) in self.clients.iter().zip(clients) {
+        for (id, (outcomes, client)) in (0..).map(ClientId).zip(self.clients.iter().zip(clients)) {
             let (counts, configured) = (outcomes.map(|one| f64::from(one.decided())), shares(client.mix));
             // The mix says nothing about scripted requests.
             let follows_mix =
@@ -46,7 +50,7 @@ impl Reading {
             for kind in (0..2)
                 .filter(|kind| counts[*kind] > 0.0 && of_writes.is_none_or(|only| usize::from(only) == *kind))
             {
-                let weight = weights[kind] / (weights[0] + weights[1]);
+                let weight = self.weight(id, None) * weights[kind] / (weights[0] + weights[1]);
                 served += weight * (f64::from(outcomes[kind].served) / counts[kind]);
                 all += weight;
                 samples += outcomes[kind].decided();

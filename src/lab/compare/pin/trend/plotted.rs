@@ -1,6 +1,7 @@
 //! The quantities that a trend can plot, and the choice among them.
 
 use netsplit_chart::trend::Target;
+use netsplit_experiments::trial::Coverage;
 use netsplit_scenario::metrics::difference::Quantity;
 
 use super::texts;
@@ -80,9 +81,34 @@ impl Plotted {
         if self == Messages && has_only_writes { texts::MESSAGES_PER_WRITE } else { ALL[self as usize].2 }
     }
 
-    /// The latency that a design has, for a trend in which nothing changes.
+    /// The latency that a design has, for a trend in which nothing changes. If most requests fail, it is their fraction.
     pub(super) fn latency(tried: &Tried) -> Self {
-        if tried.totals().write_latency.ms.is_some() { WriteTime } else { ReadTime }
+        let is_measured = |latency: &Self| latency.value(tried).is_some() && !latency.mostly_fails(tried);
+        let otherwise =
+            if WriteTime.mostly_fails(tried) || ReadTime.mostly_fails(tried) { Failed } else { ReadTime };
+        [WriteTime, ReadTime].into_iter().find(is_measured).unwrap_or(otherwise)
+    }
+
+    /// The requests behind a latency. `None` for any other quantity.
+    fn coverage(self, tried: &Tried) -> Option<&Coverage> {
+        match self {
+            ReadTime | ScanTime | LookupTime => Some(&tried.read_coverage),
+            WriteTime | VisibleTime | MedianWriteTime => Some(&tried.write_coverage),
+            Stale | Lost | Throughput | Failed | Messages => None,
+        }
+    }
+
+    /// Whether it is the latency of the few requests that survive.
+    pub(super) fn mostly_fails(self, tried: &Tried) -> bool {
+        self.coverage(tried).is_some_and(|coverage| coverage.mostly_fails)
+    }
+
+    /// False for two latencies that leave out different clients, or most requests.
+    pub(super) fn is_comparable(self, designs: [&Tried; 2]) -> bool {
+        match designs.map(|tried| self.coverage(tried)) {
+            [Some(old), Some(new)] => old == new && !old.mostly_fails,
+            _ => true,
+        }
     }
 
     /// The number of rare events behind a value.
@@ -114,8 +140,15 @@ impl Plotted {
         }
     }
 
-    /// Whether the second design is better than the first. `None` if they don't really differ.
+    pub(super) fn meets(self, target: Target, tried: &Tried) -> bool {
+        !self.mostly_fails(tried) && self.value(tried).is_some_and(|value| target.is_met_by(value))
+    }
+
+    /// Whether the second design is better than the first. `None` if they don't really differ, or can't be compared.
     pub(super) fn is_gain(self, designs: [&Tried; 2]) -> Option<bool> {
+        if !self.is_comparable(designs) {
+            return None;
+        }
         let [old, new] = designs.map(|tried| self.value(tried));
         let values = [old?, new?];
         let is_real = match (self, designs.map(|tried| self.events(tried))) {

@@ -61,3 +61,28 @@ fn a_links_nonsense_is_ignored() {
     let mut lab = open(&format!("{link}&stops=NaN,-1,inf,x&plots=what,stale:NaN&over=9,1e300,2"));
     assert!(trend(&lab).is_final && headline(&mut lab).starts_with("No read is stale"));
 }
+
+#[test]
+fn a_trend_compares_no_latency_with_one_that_leaves_out_most_requests() {
+    let link = hash(&pinned("timeout_ms"));
+    let mut lab = open(&format!("{link}&stops=20,1650"));
+    for timeout_ms in [20.0, 1_650.0] {
+        slide(&mut lab, timeout_ms);
+        let plots = trend(&lab).plots;
+        assert!(plots[0].id == "failed" && plots.iter().all(|plot| !plot.id.ends_with("-ms")), "{plots:?}");
+        let said = headline(&mut lab);
+        assert!(said.contains("of requests fail") && !said.contains(" take "), "{said}");
+    }
+}
+
+#[test]
+fn the_few_requests_that_survive_meet_no_target() {
+    let link = hash(&pinned("timeout_ms"));
+    let mut lab = open(&format!("{link}&stops=20,1650&plots=read-ms:100"));
+    slide(&mut lab, 20.0);
+    let said = headline(&mut lab);
+    assert!(
+        said.starts_with("This design misses a target.") && said.ends_with("of requests fail."),
+        "{said}"
+    );
+}

@@ -61,6 +61,8 @@ texts! {
     but(clause, old) = " «But {clause}», not {old}.";
     also(clause, old) = " {clause}, not {old}.";
     still(clause) = " {clause}, which is about the same.";
+    also_alone(clause) = " {clause}.";
+    not_compared(clause) = "«{clause}», so latencies aren’t compared.";
     no_difference(clause) = "«{clause}.» This setting makes no measurable difference in this run.";
     lead(lead, rest) = "«{lead}» {rest}.";
     AND = ", and ";

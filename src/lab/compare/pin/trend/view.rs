@@ -142,7 +142,7 @@ impl Trend {
         plot.across.ticks.clear();
         plot.up.ticks = vec![(0.0, String::new())];
         let tone = match target.zip(own) {
-            Some((target, value)) if target.is_met_by(value) => Tone::Good,
+            Some((target, _)) if plotted.meets(target, self.own()?) => Tone::Good,
             Some(_) => Tone::Failed,
             None => plotted.tone(),
         };
@@ -212,17 +212,31 @@ impl Pin {
             (trend.changing(self.named_plots()), other.tried()?, elsewhere(&control, other.value));
         let clause = |plotted: Plotted| Some(plotted.clause(own, plotted.value(own)?));
         let Some(&(main, target)) = plots.first() else {
-            return Some(texts::no_difference(capitalised(&clause(Plotted::latency(own))?)));
+            let latency = Plotted::latency(own);
+            let start = capitalised(&clause(latency)?);
+            return Some(if latency == Plotted::Failed {
+                texts::not_compared(start)
+            } else if latency.is_comparable([first.tried()?, last.tried()?]) {
+                texts::no_difference(start)
+            } else {
+                texts::alone(start)
+            });
         };
         if target.is_some() {
             let is_met = |(plotted, target): &(Plotted, Option<Target>)| {
-                target.is_none_or(|target| plotted.value(own).is_some_and(|value| target.is_met_by(value)))
+                target.is_none_or(|target| plotted.meets(target, own))
             };
             let lead = if plots.iter().all(is_met) { texts::MEETS_TARGETS } else { texts::MISSES_A_TARGET };
-            let clauses: Vec<String> = plots.iter().filter_map(|(plotted, _)| clause(*plotted)).collect();
+            let reason = |plotted: Plotted| if plotted.mostly_fails(own) { Plotted::Failed } else { plotted };
+            let mut clauses: Vec<String> =
+                plots.iter().filter_map(|(plotted, _)| clause(reason(*plotted))).collect();
+            clauses.dedup();
             return Some(texts::lead(lead, capitalised(&clauses.join(texts::AND))));
         }
-        let old = |plotted: Plotted| Some(plotted.format(plotted.value(before)?));
+        let old = |plotted: Plotted| {
+            let value = plotted.value(before).filter(|_| plotted.is_comparable([before, own]))?;
+            Some(plotted.format(value))
+        };
         let gain = main.is_gain([before, own]);
         let start = capitalised(&clause(main)?);
         let mut text = match (gain, old(main)) {
@@ -237,7 +251,8 @@ impl Pin {
             text += &match (second.is_gain([before, own]), old(second)) {
                 (Some(is_gain), Some(old)) if gain != Some(is_gain) => texts::but(clause, old),
                 (Some(_), Some(old)) => texts::also(capitalised(&clause), old),
-                _ => texts::still(capitalised(&clause)),
+                (None, Some(_)) => texts::still(capitalised(&clause)),
+                (_, None) => texts::also_alone(capitalised(&clause)),
             };
         }
         Some(text)

@@ -1,9 +1,11 @@
-//! The latency strip: a solid line for writes and a dashed one for reads. Like the meter's numbers, each is a mean over the clients.
+//! The latency strip: a solid line for writes and a dashed one for reads. Like the meter's numbers, each is a mean over the
+//! clients, weighted by their load.
 
 use netsplit_scenario::describe::round::round_up;
-use netsplit_scenario::metrics::meters::Request;
+use netsplit_scenario::metrics::meters::Window;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::ClientId;
+use netsplit_sim::time::Time;
 
 use super::{Drawing, Group, Label, SLOTS, Source, State, Strip, latency_y, states};
 use crate::results::meters::latency::Latency;
@@ -29,6 +31,29 @@ struct Point {
     joins: bool,
     /// Whether it leaves out a client that isn't served. Such a line is pale, because it may drop though nothing got faster.
     is_partial: bool,
+}
+
+/// A group's latest latency.
+#[derive(Clone, Copy, Default)]
+struct Latest {
+    ms: f64,
+    /// The first slot in which it no longer counts.
+    until: usize,
+    /// The load that the group offered. `None` if it has no fixed rate.
+    load: Option<f64>,
+}
+
+/// The mean of the groups' latencies. Unless all of them have a fixed rate, every client has the same weight.
+fn mean_ms(groups: &[(&Group, Latest)]) -> f64 {
+    let has_rates = groups.iter().all(|(_, latest)| latest.load.is_some());
+    let mut sum = 0.0;
+    let mut all = 0.0;
+    for (group, latest) in groups {
+        let weight = latest.load.filter(|_| has_rates).unwrap_or(group.clients.len() as f64);
+        sum += weight * latest.ms;
+        all += weight;
+    }
+    sum / all
 }
 
 struct Line {
@@ -70,12 +95,12 @@ impl Drawing<'_> {
         let mut highest = round_trip_ms(self.scenario, ClientId(0)).max(0.1);
         for is_other in [true, false] {
             for Latency { of_writes, headline, included } in latencies {
-                let (requests, number) = match (included.as_deref().unwrap_or(sources), is_other) {
-                    ([.., last], false) => (&last.requests[..], Some(&headline.number)),
-                    ([a, _], true) => (&a.requests[..], headline.other.as_ref()),
+                let (source, number) = match (included.as_deref().unwrap_or(sources), is_other) {
+                    ([.., last], false) => (last, Some(&headline.number)),
+                    ([a, _], true) => (a, headline.other.as_ref()),
                     _ => continue,
                 };
-                let line = self.line(requests, groups, *of_writes, is_other);
+                let line = self.line(source, groups, *of_writes, is_other);
                 highest = highest.max(line.typical_ms()).max(number.and_then(Number::value).unwrap_or(0.0));
                 lines.push(line);
             }
@@ -110,20 +135,23 @@ impl Drawing<'_> {
         strip
     }
 
-    fn line(&self, requests: &[Request], groups: &[Group], of_writes: bool, is_other: bool) -> Line {
+    fn line(&self, source: &Source, groups: &[Group], of_writes: bool, is_other: bool) -> Line {
         let kind = usize::from(of_writes);
         let pooled = if self.scenario.partitioning.is_some() { POOLED_SLOTS } else { 1 };
         // Single requests of the user are drawn with their own latency.
         let held =
             if self.scenario.clients.iter().all(|one| one.pace.sends_nothing()) { 1 } else { HELD_SLOTS };
-        let rows: Vec<_> = groups.iter().map(|group| self.slots(requests, &[], group)).collect();
+        let rows: Vec<_> = groups.iter().map(|group| self.slots(&source.requests, &[], group)).collect();
         let states: Vec<_> = rows.iter().map(|slots| states(slots, kind)).collect();
         let mut line = Line { of_writes, is_other, points: Vec::new(), is_out: Vec::new() };
-        // By group: its latest latency, and the first slot in which that no longer counts.
-        let (mut latest, mut joins_until) = (vec![(0.0, 0); groups.len()], 0);
+        let mut latest = vec![Latest::default(); groups.len()];
+        let mut joins_until = 0;
         for index in 0..rows.first().map_or(0, Vec::len) {
-            let (mut sum, mut clients, mut has_news, mut is_partial, mut is_out) =
-                (0.0, 0.0, false, false, None);
+            let (mut has_news, mut is_partial, mut is_out) = (false, false, None);
+            let mut counted = Vec::new();
+            // Each slot has the rates of its own time, so that a change of the load doesn't redraw the past.
+            let end = self.now.min(Time((self.first_slot() + index as u64 + 1) * self.slot_ns()));
+            let offered = source.load.requests_in(Window { from: end, to: end });
             for (row, slots) in rows.iter().enumerate() {
                 let Some(state) = states[row][index] else { continue };
                 let is_unserved = state == State::Unserved && !slots[index].is_served[kind];
@@ -134,11 +162,18 @@ impl Drawing<'_> {
                         .iter()
                         .map(|slot| slot.latency[kind]);
                     let (total, count) = recent.fold((0.0, 0_u32), |all, one| (all.0 + one.0, all.1 + one.1));
-                    (latest[row], has_news) = ((total / f64::from(count), index + held), true);
+                    let load = offered.as_ref().and_then(|offered| {
+                        let clients = groups[row].clients.iter();
+                        let load: f64 =
+                            clients.filter_map(|client| Some(offered.get(client.index())?[kind])).sum();
+                        // A client's last response may arrive after it has stopped sending.
+                        if load > 0.0 { Some(load) } else { latest[row].load }
+                    });
+                    latest[row] = Latest { ms: total / f64::from(count), until: index + held, load };
+                    has_news = true;
                 }
-                if !is_unserved && index < latest[row].1 {
-                    let weight = groups[row].clients.len() as f64;
-                    (sum, clients) = (sum + weight * latest[row].0, clients + weight);
+                if !is_unserved && index < latest[row].until {
+                    counted.push((&groups[row], latest[row]));
                 }
             }
             line.is_out.push(is_out);
@@ -146,7 +181,7 @@ impl Drawing<'_> {
                 let (x, width) = self.extent(index);
                 let joins = index < joins_until
                     && line.points.last().is_some_and(|last| last.is_partial == is_partial);
-                line.points.push(Point { x: x + width / 2.0, ms: sum / clients, joins, is_partial });
+                line.points.push(Point { x: x + width / 2.0, ms: mean_ms(&counted), joins, is_partial });
                 joins_until = index + LONGEST_GAP;
             } else if states.iter().all(|row| row[index] != Some(State::Served)) {
                 joins_until = 0;

@@ -8,7 +8,7 @@ mod lines;
 use std::fmt::Write;
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::metrics::meters::{DEADLINE, Reading, Request, Window};
+use netsplit_scenario::metrics::meters::{DEADLINE, OfferedLoad, Reading, Request, Window};
 use netsplit_sim::ids::{ClientId, OpId};
 use netsplit_sim::time::{Span, Time};
 
@@ -36,6 +36,7 @@ pub(super) struct Source {
     pub(super) requests: Vec<Request>,
     /// Of the recent window and of the trailing one.
     pub(super) readings: [Reading; 2],
+    pub(super) load: OfferedLoad,
     pub(super) windows: Windows,
     /// The lost and overwritten writes that are in view.
     pub(super) gone: Vec<(Request, Subject)>,

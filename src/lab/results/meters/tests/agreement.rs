@@ -1,6 +1,6 @@
 //! Asserts that the meters, the clients' labels and the checkers agree with each other and with the history.
 //!
-//! It reads the history itself, and shares no arithmetic with [`netsplit_scenario::metrics::meters`].
+//! It reads the history itself, and shares only the clients' weights with [`netsplit_scenario::metrics::meters`].
 
 use netsplit_checkers::VerdictKind;
 use netsplit_scenario::metrics::meters::{DEADLINE, Window};
@@ -12,6 +12,7 @@ use netsplit_sim::protocol::Promise;
 use netsplit_sim::reasons::Reason;
 use netsplit_sim::time::Time;
 
+use super::weights::{weighted_mean, weights};
 use crate::map::health::Trouble;
 use crate::map::picture::ClientMark;
 use crate::results::meters::numbers::Tone;
@@ -245,15 +246,13 @@ impl Facts<'_> {
         for number in &shown {
             // The earlier mean may leave out the clients that are unserved now.
             let samples = |client| self.latency_ms(client, of_writes, number.window);
-            let is_of_all = mean(self.clients().filter_map(samples))
+            let weights = weights(&self.run.session, number.window, number.window.to);
+            let is_of_all = weighted_mean(&weights, Some(of_writes), samples, self.clients())
                 .zip(number.value())
                 .is_some_and(|(a, b)| (a - b).abs() < 1e-6);
             let is_matched = number.metric.is_empty() && number.is_partial && !is_of_all;
             let clients = self.clients().filter(|client| !is_matched || has(&headline.number, *client));
-            self.assert_value(
-                number,
-                mean(clients.filter_map(|client| self.latency_ms(client, of_writes, number.window))),
-            );
+            self.assert_value(number, weighted_mean(&weights, Some(of_writes), samples, clients));
             let lacks = |client| !has(number, client) && shown.iter().any(|other| has(other, client));
             assert!(number.is_partial || !self.clients().any(lacks), "{}: {number:?}", self.place);
         }
@@ -430,7 +429,8 @@ impl Facts<'_> {
                 _ => mean(reads.into_iter().chain(writes)),
             }
         };
-        self.assert_value(number, mean(self.clients().filter_map(own)));
+        let weights = weights(&self.run.session, number.window, to);
+        self.assert_value(number, weighted_mean(&weights, None, own, self.clients()));
         if let [writes, reads] = numbers_in(warning)[..] {
             let (total, parts) = (numbers_in(&number.text)[0], writes.min(reads)..=writes.max(reads));
             assert!(parts.contains(&total), "{}: {total}% with {warning}", self.place);

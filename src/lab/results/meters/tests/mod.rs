@@ -4,6 +4,7 @@ pub(crate) mod agreement;
 mod latency;
 mod one_screen;
 mod sharded;
+pub(crate) mod weights;
 
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::metrics::meters::Estimate;

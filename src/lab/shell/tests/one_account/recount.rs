@@ -1,7 +1,7 @@
 //! Counts from the raw history, the script and the simulator's own record of losses, by the manual's definitions.
 
 use netsplit_scenario::metrics::meters::{Window, is_served};
-use netsplit_scenario::model::{Client, Step};
+use netsplit_scenario::model::Step;
 use netsplit_sim::frame::Status;
 use netsplit_sim::history::{Call, CallKind, Many, Operation, Outcome};
 use netsplit_sim::setup::{LinkQuality, Pace};
@@ -9,6 +9,7 @@ use netsplit_sim::sites::SiteAction;
 use netsplit_sim::time::Span;
 
 use super::super::*;
+use crate::results::meters::tests::weights::{weighted_mean, weights};
 use crate::state::run::Run;
 
 pub(super) const DEADLINE: Span = Span::from_s(1);
@@ -145,9 +146,18 @@ impl<'a> Recount<'a> {
         self.clients[client.index()].iter().any(|own| own.unserved > 0)
     }
 
+    /// The mean over the clients, weighted by their load.
+    fn mean(&self, of_writes: Option<bool>, value: impl Fn(usize) -> Option<f64>) -> Option<f64> {
+        let weights = weights(&self.run.session, self.window, self.window.to);
+        let clients = (0..).map(ClientId).take(self.clients.len());
+        weighted_mean(&weights, of_writes, |client| value(client.index()), clients)
+    }
+
     /// The mean over the clients, with reads and writes in their configured shares.
     pub(super) fn availability(&self) -> Option<f64> {
-        let of_client = |(own, client): (&[Counts; 2], &Client)| {
+        let of_client = |index: usize| {
+            let own = &self.clients[index];
+            let client = &self.run.session.scenario().clients[index];
             let (sent, mix) = (own.map(|one| f64::from(one.in_time + one.unserved)), client.mix);
             let writes = mix.write + mix.cas + mix.add + mix.insert + mix.remove + mix.delete + mix.pair;
             let shares = [mix.read + mix.scan + mix.query_all, writes].map(f64::from);
@@ -156,20 +166,18 @@ impl<'a> Recount<'a> {
             let served = |kind: usize| weights[kind] * f64::from(own[kind].in_time) / sent[kind].max(1.0);
             (sent != [0.0; 2]).then(|| (served(0) + served(1)) / (weights[0] + weights[1]))
         };
-        mean(self.clients.iter().zip(&self.run.session.scenario().clients).filter_map(of_client))
+        self.mean(None, of_client)
     }
 
     pub(super) fn fresh_reads(&self) -> Option<f64> {
-        mean(
-            self.reads
-                .iter()
-                .filter(|(all, _)| *all > 0)
-                .map(|(all, stale)| 1.0 - f64::from(*stale) / f64::from(*all)),
-        )
+        self.mean(Some(false), |client| {
+            let (all, stale) = self.reads[client];
+            (all > 0).then(|| 1.0 - f64::from(stale) / f64::from(all))
+        })
     }
 
     pub(super) fn write_ms(&self) -> Option<f64> {
-        mean(self.clients.iter().filter_map(|[_, writes]| writes.mean_ms()))
+        self.mean(Some(true), |client| self.clients[client][1].mean_ms())
     }
 
     /// When each write was lost for good. The simulator doesn't record those that lose to an older write's newer timestamp.
@@ -241,9 +249,4 @@ pub(super) fn is_stale(all: &[Operation], read: &Operation) -> bool {
     writes().filter(|one| one.returned_event < read.invoked_event && !is_older(one)).any(|one| {
         one.version > read.version || source.is_some_and(|source| source.returned_event < one.invoked_event)
     })
-}
-
-fn mean(values: impl Iterator<Item = f64>) -> Option<f64> {
-    let (count, sum) = values.fold((0.0, 0.0), |(count, sum), value| (count + 1.0, sum + value));
-    (count > 0.0).then(|| sum / count)
 }

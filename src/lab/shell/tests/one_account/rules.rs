@@ -97,10 +97,15 @@ fn is_close(shown: Option<f64>, counted: Option<f64>) -> bool {
     shown.zip(counted).map_or(shown == counted, |(shown, counted)| (shown - counted).abs() < 1e-6)
 }
 
+/// The quantity that a metric of the meters measures, however it weights the clients.
+fn quantity(metric: &str) -> Option<&str> {
+    metric.strip_prefix("meters.").or_else(|| metric.strip_prefix("by_load."))
+}
+
 fn one_window(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let (window, gauges) =
         (recount.window, screen.latency.iter().chain([&screen.consistency, &screen.availability]));
-    let mut measured = gauges.filter(|gauge| gauge.now.metric.starts_with("meters."));
+    let mut measured = gauges.filter(|gauge| quantity(&gauge.now.metric).is_some());
     let spans = |step: &&Step| is_change(step) && step.at > window.from;
     match recount.steps.iter().find(spans) {
         _ if measured.any(|gauge| gauge.now.window != window) => Violated("The windows differ.".to_owned()),
@@ -126,16 +131,17 @@ fn window_is_long_enough(screen: &Screen, recount: &Recount<'_>, _: Option<&Scre
 
 fn meters_are_right(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let counted = [
-        ("meters.write_ms", recount.write_ms()),
-        ("meters.weighted_availability", recount.availability()),
+        ("write_ms", recount.write_ms()),
+        ("weighted_availability", recount.availability()),
         (
-            if recount.has_plain_values() { "meters.weighted_fresh_reads" } else { "unchecked" },
+            if recount.has_plain_values() { "weighted_fresh_reads" } else { "unchecked" },
             recount.fresh_reads(),
         ),
     ];
     let gauges = || screen.latency.iter().chain([&screen.consistency, &screen.availability]);
     let wrong = counted.iter().find(|(metric, value)| {
-        gauges().any(|gauge| gauge.now.metric == *metric && !is_close(gauge.now.value(), *value))
+        gauges()
+            .any(|gauge| quantity(&gauge.now.metric) == Some(*metric) && !is_close(gauge.now.value(), *value))
     });
     require(wrong.is_none(), || format!("The recount is {wrong:?}."))
 }
@@ -322,7 +328,7 @@ fn stale_cards(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Ch
         Some(_) if !recount.has_plain_values() => Exception(NOT_PLAIN),
         Some(_) if screen.is_watching => Exception(WATCHING),
         Some(card) => Violated(format!("{}’s card is wrong.", card.name)),
-        None if has_stale && number.metric.starts_with("meters.") => {
+        None if has_stale && quantity(&number.metric).is_some() => {
             require(number.value() < Some(1.0) && number.text != "100", || "Consistency is 100%.".to_owned())
         }
         None => NoCase,
@@ -332,7 +338,7 @@ fn stale_cards(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Ch
 fn not_green_after_a_loss(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let number = &screen.consistency.now;
     if recount.losses().next().is_none() && !screen.lead.contains("be lost")
-        || !number.metric.starts_with("meters.")
+        || quantity(&number.metric).is_none()
     {
         return NoCase;
     }

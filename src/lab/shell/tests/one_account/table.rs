@@ -14,6 +14,7 @@ use super::super::*;
 use super::recount::{DEADLINE, Recount, is_fault_or_repair, is_stale};
 use super::rules::Check;
 use crate::compare::trade::table::Table;
+use crate::results::meters::tests::weights::{weighted_mean, weights};
 use crate::state::page::emphasis::plain;
 use crate::state::page::suffix;
 use crate::state::run::{Accuracy, Run};
@@ -79,12 +80,19 @@ impl Recounted {
         let (all, history) = (requests(&run.session), run.session.cluster().history());
         let sent = || all.iter().filter(|request| period.sent().contains(request.sent));
         let took = |request: &Request| Some(request.served?.since(request.sent));
+        let weights = weights(&run.session, period.sent(), period.end());
         let latency_ms = |of_writes: bool| {
-            mean((0..).map(ClientId).take(scenario.clients.len()).filter_map(|client| {
+            let of_client = |client| {
                 let own =
                     sent().filter(|one| one.client == client && one.is_write == of_writes && one.has_latency);
                 mean(own.filter_map(took).map(Span::as_ms))
-            }))
+            };
+            weighted_mean(
+                &weights,
+                Some(of_writes),
+                of_client,
+                (0..).map(ClientId).take(scenario.clients.len()),
+            )
         };
         let is_wrong = |one: &&Operation| {
             one.query.is_none()

@@ -73,7 +73,9 @@ fn no_moment_in_the_lab_contradicts_its_page() {
 
 /// `None` if the page's figure says nothing about the lab's number.
 fn agrees(moment: &Moment, name: &str, page: f64, number: &Number) -> Option<bool> {
-    let (metric, lab) = (number.metric.as_str(), number.value()?);
+    // A page's figure has to agree with the lab's number, however that weights the clients.
+    let metric = number.metric.replace("by_load.", "meters.");
+    let (metric, lab) = (metric.as_str(), number.value()?);
     let page = if name == "read.stale_share" { 1.0 - page } else { page };
     let is_same_quantity = name == metric || SAME_QUANTITY.contains(&(name, metric));
     if is_same_quantity && (number.window.from, number.window.to) == (moment.from, moment.at) {

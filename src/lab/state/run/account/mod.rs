@@ -150,7 +150,7 @@ impl Run {
         self.account.pauses = pauses::find(self, self.incident());
         (self.account.windows, self.account.requests) = Windows::with_requests(self);
         let Account { requests, windows, .. } = &self.account;
-        self.account.reading = Reading::of(requests, self.names.clients.len(), windows.recent);
+        self.account.reading = Reading::by_load(requests, self.session.scenario(), windows.recent);
         self.account.damage =
             Damage::since(self, self.account.incidents.latest_start(), self.account.windows.recent.from);
         (self.account.clients, self.account.stale) = clients::states(self);

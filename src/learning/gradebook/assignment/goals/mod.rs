@@ -153,6 +153,14 @@ impl Goal {
     }
 }
 
+/// The name, the unit and the meaning of each measure that only goals have, for the reference.
+pub const OWN_MEASURES: [[&str; 3]; 4] = [
+    ["write.served_share", "fraction", texts::WRITES_SERVED_MEANS],
+    ["read.served_share", "fraction", texts::READS_SERVED_MEANS],
+    ["on_time_share", "fraction", texts::ON_TIME_MEANS],
+    ["node_count", "count", texts::NODES_MEANS],
+];
+
 /// The measures that only goals have. `None` for any other name.
 pub(super) fn own_measure(name: &str, session: &Session) -> Option<f64> {
     match name {

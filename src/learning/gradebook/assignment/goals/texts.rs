@@ -28,3 +28,11 @@ texts! {
     unknown_metric(name, near) = "“{name}” isn’t a metric of this cluster{near}";
     no_calls(calls) = "The clients of this cluster send no {calls}s, so this goal could never be met. Change the workload first.";
 }
+
+// The meanings of the measures that only goals have.
+texts! {
+    WRITES_SERVED_MEANS = "The fraction of writes that succeeded, averaged over the clients with equal weights. A write that has waited for a second when the measurement ends counts as failed, but one that succeeded late counts as served";
+    READS_SERVED_MEANS = "The same for reads. It also exists for the other kinds of operation";
+    ON_TIME_MEANS = "The fraction of all requests that succeeded within a second. A request that is still waiting counts as failed";
+    NODES_MEANS = "The number of nodes in the design";
+}
