@@ -36,6 +36,7 @@ use crate::models::converges;
 use crate::models::no_lost_writes;
 use crate::models::read_atomic;
 use crate::models::{causal, sequential};
+use crate::verdict::Unknown;
 use crate::{ALL, Bounds, Checker, DEFAULT_BUDGET, Input, Verdict, models, texts};
 
 /// A history from a file. Its methods also account for the file's evidence that [`Observations`] can't express.
@@ -49,6 +50,8 @@ pub struct Recording {
     pub(crate) ties: Option<Ties>,
     /// Set if the file has times, but doesn't give their unit.
     pub(crate) times: Option<BareTimes>,
+    /// Whether Jepsen's events have their times from a field with a known unit, so that none is inferred.
+    pub(crate) has_time_unit: bool,
     /// The notes that every result repeats, such as which rows were skipped.
     pub(crate) caveats: Vec<String>,
 }
@@ -60,19 +63,19 @@ impl Recording {
     /// Says what the errors mean whose texts don't say it, so that they are no longer checked both ways.
     pub fn set_errors(&mut self, meaning: ErrorMeaning) {
         self.guesses.set_errors(&mut self.observations, meaning);
-        self.guesses.other_times_mut().into_iter().for_each(|other| other.set_errors(meaning));
+        self.guesses.other_histories_mut().for_each(|other| other.set_errors(meaning));
     }
 
     /// Says that reads found no value if they returned this text, or if it is part of an unfamiliar error. No
     /// other unfamiliar response then means that. With `none`, none does.
     pub fn set_no_value(&mut self, text: &str) {
         self.guesses.set_no_value(&mut self.observations, text);
-        self.guesses.other_times_mut().into_iter().for_each(|other| other.set_no_value(text));
+        self.guesses.other_histories_mut().for_each(|other| other.set_no_value(text));
     }
 
     /// Gives the unit of the times. If the file has its own, that one stays, and a note says so.
     pub fn set_time_unit(&mut self, unit: TimeUnit) {
-        self.guesses.other_times_mut().into_iter().for_each(|other| other.set_time_unit(unit));
+        self.guesses.other_histories_mut().for_each(|other| other.set_time_unit(unit));
         match &mut self.times {
             Some(times) => times.set(&mut self.observations, unit),
             None => self.observations.notes.push(texts::files::UNIT_IGNORED.to_owned()),
@@ -101,11 +104,16 @@ impl Recording {
         budget: u64,
         check: impl Fn(&Input<'_>) -> Vec<Checked<'c>>,
     ) -> Vec<Checked<'c>> {
-        let mut results = readings::check_all(self, bounds, budget, check);
+        let mut results = readings::check_all(self, bounds, budget, &check);
         for (checker, verdict, sentence) in &mut results {
             if let Some(unknown) = self.unproven(checker, verdict) {
                 (*sentence, *verdict) = (unknown.sentence().to_owned(), unknown);
-            } else if !matches!(verdict, Verdict::Unknown(_)) {
+            } else if let Verdict::Unknown(unknown) = verdict {
+                if let Some(reason) = self.with_option(unknown) {
+                    sentence.clone_from(&reason);
+                    unknown.reason = reason;
+                }
+            } else {
                 for caveat in
                     self.caveats.iter().map(String::as_str).chain(self.time_caveat(checker, verdict))
                 {
@@ -115,6 +123,15 @@ impl Recording {
             }
         }
         results
+    }
+
+    /// A checker doesn't know the options for reading a file, so this adds the one that could decide its result.
+    fn with_option(&self, unknown: &Unknown) -> Option<String> {
+        if unknown.reason == texts::files::NEEDS_TIMES {
+            return self.guesses.ignored_times.clone();
+        }
+        let has_given_up = unknown.spent > 0 || unknown.reason == texts::TOO_LONG;
+        has_given_up.then(|| texts::files::with_more_budget(&unknown.reason))
     }
 
     /// What a result for bounded staleness assumes about the times.

@@ -119,6 +119,8 @@ pub struct ColumnChoice {
     pub is_needed: bool,
     /// The column's index in the header, if it is known.
     pub place: Option<usize>,
+    /// Whether a column was selected when the user was first asked.
+    pub was_recognised: bool,
 }
 
 impl AmbiguousTable {
@@ -136,6 +138,7 @@ impl AmbiguousTable {
                 .map_or_else(|| words.to_owned(), |all| texts::one_of_fields(words, all)),
             is_needed,
             place,
+            was_recognised: place.is_some(),
         });
         let sought = sought.collect();
         Self { name: name.to_owned(), text: text.to_owned(), offered: found.offered, sought }
@@ -174,7 +177,11 @@ impl AmbiguousTable {
             Some(place) => format!("{}=#{}", sought.name, place + 1),
             None => format!("{}=none", sought.name),
         };
-        Some(self.sought.iter().map(told).collect::<Vec<_>>().join(","))
+        // Leaving a list as it was doesn't say that there is no such column, so the other columns are still tried.
+        let is_open = |sought: &ColumnChoice| {
+            matches!(&*sought.name, "key" | "result") && sought.place.is_none() && !sought.was_recognised
+        };
+        Some(self.sought.iter().filter(|sought| !is_open(sought)).map(told).collect::<Vec<_>>().join(","))
     }
 }
 
@@ -192,6 +199,7 @@ pub struct Unopened {
 pub struct Options {
     pub initial: String,
     pub columns: String,
+    pub outcomes: String,
     pub no_value: String,
     pub errors: String,
     pub time_unit: String,
@@ -229,7 +237,12 @@ impl Options {
 pub fn open(files: &[(String, String)], options: &Options) -> Result<CheckedHistory, Unopened> {
     let refused = |problem| Unopened { problem, table: None };
     let budget = options.steps().map_err(refused)?;
-    let reading = Reading { initial: &options.initial, columns: &options.columns, ..Reading::default() };
+    let reading = Reading {
+        initial: &options.initial,
+        columns: &options.columns,
+        outcomes: &options.outcomes,
+        format: None,
+    };
     let (format, mut seen) = formats::open_all(files, reading).map_err(|error| Unopened {
         problem: error.to_string(),
         table: error.columns.map(|found| Box::new(AmbiguousTable::of_columns(&error.file, "", *found))),

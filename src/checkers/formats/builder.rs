@@ -7,8 +7,10 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, OpId, Value};
 use netsplit_sim::time::Time;
 
+use super::candidates::{Candidates, Rows};
 use super::guesses::Guesses;
 use super::instants::{Scale, Timing, Unit};
+use super::mapping::OutcomeWords;
 use super::spelling::exact_number;
 use super::unchecked::Unchecked;
 use super::{absent, full_width, instants, limits, untimed};
@@ -53,6 +55,10 @@ pub(crate) struct Builder {
     has_unicode: bool,
     pub(super) unchecked: Unchecked,
     pub(super) guesses: Guesses,
+    pub(super) candidates: Candidates,
+    /// What the rows of the latest table record.
+    pub(super) rows: Rows,
+    pub(super) outcomes: OutcomeWords,
     /// The notes that every result repeats, because it may depend on them.
     pub(super) caveats: Vec<String>,
 }
@@ -179,6 +185,7 @@ impl Builder {
 
     /// The finished history, with its events ordered by these times.
     pub(super) fn finish_with(mut self, timing: &Timing) -> Recording {
+        self.question_ignored_columns();
         let mut seen = if timing.scale == Scale::Untimed {
             self.finish_untimed()
         } else {
@@ -228,7 +235,7 @@ impl Builder {
         }
         all.notes.extend(self.unchecked.notes());
         guesses.settle(&all);
-        Recording { observations: all, unproven, guesses, ties, times: None, caveats }
+        Recording { observations: all, unproven, guesses, ties, times: None, has_time_unit: false, caveats }
     }
 }
 

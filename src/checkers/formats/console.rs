@@ -15,7 +15,7 @@ use std::fmt::Write;
 use clojure_reader::edn::{self, Edn};
 
 use super::edn::clojure;
-use super::jepsen::{self, Event, Timestamps};
+use super::jepsen::{self, Event, OwnFields};
 use super::{Name, Spelling, Unsayable, log, unsayable};
 use crate::formats::jsonl::Problem;
 use crate::history::observation::{Call, Observations, Outcome};
@@ -76,7 +76,7 @@ pub(super) fn read(text: &str) -> Result<Recording, Problem> {
             is_strict |= line == STRICT;
             if let Some(words) = event(line) {
                 let fields = fields(index + 1, &words, is_strict)?;
-                jepsen::push(&mut events, Event::of(index + 1, fields, &mut Timestamps::default())?)?;
+                jepsen::push(&mut events, Event::of(index + 1, fields, &mut OwnFields::default())?)?;
             }
         }
         jepsen::history(text, events, KEY)

@@ -11,19 +11,24 @@ mod writing;
 use clojure_reader::edn::{self, Edn};
 use clojure_reader::error::{Code, Error};
 
-use super::jepsen::{self, Event, Timestamps};
+use super::jepsen::{self, Event, OwnFields};
+use super::mapping::Mapping;
 use super::{items, limits};
 use crate::formats::jsonl::Problem;
 use crate::recording::Recording;
 use crate::texts::files as texts;
 pub(super) use writing::write;
 
-pub(super) fn read(text: &str) -> Result<Recording, Problem> {
-    clojure::read(text, |text| jepsen::history(text, events(text)?, jepsen::ONLY_KEY))
+pub(super) fn read(text: &str, mapping: &Mapping<'_>) -> Result<Recording, Problem> {
+    clojure::read(text, |text| {
+        let mut own = OwnFields::new(mapping);
+        let history = jepsen::history(text, events(text, &mut own)?, jepsen::ONLY_KEY)?;
+        Ok(own.finish(history))
+    })
 }
 
-pub(super) fn events(text: &str) -> Result<Vec<Event<'_>>, Problem> {
-    let (mut events, mut timestamps) = (Vec::new(), Timestamps::default());
+pub(super) fn events<'t>(text: &'t str, own: &mut OwnFields) -> Result<Vec<Event<'t>>, Problem> {
+    let mut events = Vec::new();
     items::each(text, |line, rest| {
         let entry = limits::entry(rest);
         let (form, after) = edn::read(entry).map_err(|error| {
@@ -34,7 +39,7 @@ pub(super) fn events(text: &str) -> Result<Vec<Event<'_>>, Problem> {
         let Edn::Map(fields) = &mut form else {
             return Err(Problem { line, field: "", expected: texts::EDN_MAP.to_owned() });
         };
-        jepsen::push(&mut events, Event::of(line, std::mem::take(fields), &mut timestamps)?)?;
+        jepsen::push(&mut events, Event::of(line, std::mem::take(fields), own)?)?;
         Ok(&rest[entry.len() - after.len()..])
     })?;
     Ok(events)

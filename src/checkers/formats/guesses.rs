@@ -1,11 +1,15 @@
 //! The operations of a file that can be read in two ways. A history has the first reading, and
-//! [`crate::recording`] checks the second one too, so that no result depends on the choice.
+//! [`crate::recording`] checks the second one too, so that no result depends on the choice. Another choice of
+//! times or keys changes the whole history, so the file is parsed again for it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_sim::ids::{Key, OpId, Value};
 
 use super::Builder;
+use super::candidates::{Candidate, Role, Rows};
+use super::jsonl::OPERATIONS_LIMIT;
+use super::mapping::Mapping;
 use super::spelling::letters;
 use super::table::words;
 use super::unchecked::{excerpt, place};
@@ -14,6 +18,8 @@ use crate::recording::Recording;
 use crate::texts::files as texts;
 
 const ZERO: &str = "0";
+/// How often a file is parsed again with one of its ignored columns.
+const MOST_TRIES: usize = 24;
 
 /// What an error means if its text doesn't say. See [`crate::recording::Recording::set_errors`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,14 +46,22 @@ pub(crate) enum Question {
     Absence,
     /// Is a row that starts with `#` a comment?
     Comment,
+    /// Does an unfamiliar outcome say that an operation may not have succeeded?
+    Outcome,
     /// Does an unfamiliar outcome say that an update had no effect?
     NoEffect,
     /// Is a 0 that no operation writes the initial value?
     Initial,
+    /// Does the [`DoubtfulColumn`] at this position say that operations may not have succeeded?
+    UnknownByColumn(usize),
+    /// Does it say that they had no effect?
+    FailedByColumn(usize),
 }
 
 impl Question {
-    const ALL: [Self; 9] = [
+    /// Those that aren't about one column.
+    const ALL: [Self; 10] = [
+        Self::Outcome,
         Self::Effect,
         Self::Failure,
         Self::Conflict,
@@ -62,7 +76,15 @@ impl Question {
 
     /// Whether the second reading only makes outcomes unknown, which keeps a linearizable history linearizable.
     pub(crate) fn is_lenient(self) -> bool {
-        matches!(self, Self::Effect | Self::Failure | Self::Conflict | Self::Flag)
+        matches!(
+            self,
+            Self::Outcome
+                | Self::Effect
+                | Self::Failure
+                | Self::Conflict
+                | Self::Flag
+                | Self::UnknownByColumn(_)
+        )
     }
 }
 
@@ -77,9 +99,31 @@ struct Guess {
     column: String,
 }
 
+/// An ignored column that could be the outcome.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct DoubtfulColumn {
+    /// The operations that it may say didn't succeed.
+    pub(super) operations: Vec<OpId>,
+    pub(super) reason: String,
+}
+
+/// The history under another choice of its times or its keys.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct OtherReading {
+    /// Why a result may depend on the choice, and how to make it.
+    pub(crate) reason: String,
+    /// `None` if there were too many choices to try this one.
+    pub(crate) history: Option<Recording>,
+}
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Guesses {
     all: Vec<Guess>,
+    pub(super) columns: Vec<DoubtfulColumn>,
+    /// The ignored columns that [`try_columns`] has yet to try.
+    pub(super) candidates: Vec<Candidate>,
+    /// If a history has no times but an ignored column could have them, the reason to give for the models that need times.
+    pub(crate) ignored_times: Option<String>,
     /// The errors of updates. A read with one of these didn't just miss its key.
     update_errors: BTreeSet<String>,
     /// The updates with a response such as `BUSY`. They are in doubt only if other updates say `OK`.
@@ -93,22 +137,59 @@ pub(crate) struct Guesses {
     has_second_times: bool,
     /// Why the times have two readings, if they do.
     times_question: Option<String>,
-    other_times: Option<Box<Recording>>,
+    pub(crate) other_readings: Vec<OtherReading>,
 }
 
 /// Parses a history, and parses it again if its times can be read in two ways. `parse` gets an empty builder.
-pub(super) fn with_both_times<E>(parse: impl Fn(Builder) -> Result<Recording, E>) -> Result<Recording, E> {
+pub(super) fn with_both_times<E>(
+    mapping: &Mapping<'_>,
+    parse: impl Fn(Builder) -> Result<Recording, E>,
+) -> Result<Recording, E> {
     let builder = |has_second_times| {
         let mut builder = Builder::empty();
+        builder.outcomes = mapping.outcomes.clone();
         builder.guesses.has_second_times = has_second_times;
         builder
     };
     let mut history = parse(builder(false))?;
-    if history.guesses.times_question.is_some() {
-        // A reading in which the file is invalid isn't one.
-        history.guesses.other_times = parse(builder(true)).ok().map(Box::new);
+    // A reading in which the file is invalid isn't one.
+    if let Some(reason) = history.guesses.times_question.take()
+        && let Ok(other) = parse(builder(true))
+    {
+        history.guesses.other_readings.push(OtherReading { reason, history: Some(other) });
     }
     Ok(history)
+}
+
+/// Parses a file with these `--columns`, or returns `None` if it is invalid with them.
+type Reopen<'a> = &'a dyn Fn(&str) -> Option<Recording>;
+
+/// Adds a reading for each ignored column that could be the key or the time. `columns` is the user's own mapping.
+pub(super) fn try_columns(history: &mut Recording, columns: &str, reopen: Reopen<'_>) {
+    // The readings together need no more memory than the longest history.
+    let fitting = OPERATIONS_LIMIT / history.observations.operations.len().max(1);
+    try_candidates(history, columns, reopen, &mut MOST_TRIES.min(fitting));
+}
+
+fn try_candidates(history: &mut Recording, columns: &str, reopen: Reopen<'_>, tries: &mut usize) {
+    for Candidate { role, mapping, reason } in std::mem::take(&mut history.guesses.candidates) {
+        if *tries == 0 {
+            history.guesses.other_readings.push(OtherReading { reason, history: None });
+            return;
+        }
+        *tries -= 1;
+        let columns = format!("{columns},{mapping}");
+        let Some(mut other) = reopen(&columns) else { continue };
+        let has_duration = |operation: &Observation| operation.returned_at > operation.invoked_at;
+        match role {
+            // A result may change only if the key and the time both do.
+            Role::Key => try_candidates(&mut other, &columns, reopen, tries),
+            // A number that each return shares with its call is a request ID.
+            Role::Time(Rows::Events) if !other.observations.operations.iter().any(has_duration) => continue,
+            Role::Time(_) => {}
+        }
+        history.guesses.other_readings.push(OtherReading { reason, history: Some(other) });
+    }
 }
 
 impl Builder {
@@ -169,9 +250,39 @@ impl Builder {
 }
 
 impl Guesses {
+    /// Records a question about operations that all have this text, which first occurs in `place`.
+    pub(super) fn add_all(&mut self, question: Question, operations: &[OpId], text: &str, place: &str) {
+        self.all.extend(operations.iter().map(|&operation| Guess {
+            question,
+            operation,
+            text: text.to_owned(),
+            place: Some(place.to_owned()),
+            column: String::new(),
+        }));
+    }
+
+    /// If ignored columns could have several roles, each reason names them all, so that the user needs only one step.
+    pub(super) fn name_all_open_columns(&mut self) {
+        let roles = [
+            ("start=NAME", self.ignored_times.is_some()),
+            ("key=NAME", self.candidates.iter().any(|candidate| candidate.role == Role::Key)),
+            ("result=NAME", !self.columns.is_empty()),
+        ];
+        let open: Vec<&str> =
+            roles.into_iter().filter_map(|(role, is_open)| is_open.then_some(role)).collect();
+        if open.len() < 2 {
+            return;
+        }
+        let of_candidates = self.candidates.iter_mut().map(|candidate| &mut candidate.reason);
+        let of_columns = self.columns.iter_mut().map(|column| &mut column.reason);
+        for reason in of_candidates.chain(of_columns).chain(&mut self.ignored_times) {
+            *reason = texts::and_open_columns(&*reason, open.join(","));
+        }
+    }
+
     /// Follows the operations through a sort. Their ids must still be their earlier positions.
     pub(super) fn follow(&mut self, sorted: &[Observation]) {
-        if self.all.is_empty() && self.odd_responses.is_empty() {
+        if self.all.is_empty() && self.odd_responses.is_empty() && self.columns.is_empty() {
             return;
         }
         let mut moved = vec![OpId(0); sorted.len()];
@@ -180,6 +291,9 @@ impl Guesses {
         }
         for guess in self.all.iter_mut().chain(&mut self.odd_responses) {
             guess.operation = moved[guess.operation.index()];
+        }
+        for operation in self.columns.iter_mut().flat_map(|column| &mut column.operations) {
+            *operation = moved[operation.index()];
         }
     }
 
@@ -252,17 +366,19 @@ impl Guesses {
         }
     }
 
-    /// The history under the second reading of its times, and why a result may depend on that.
-    pub(crate) fn other_times(&self) -> Option<(&str, &Recording)> {
-        self.times_question.as_deref().zip(self.other_times.as_deref())
+    pub(crate) fn other_histories_mut(&mut self) -> impl Iterator<Item = &mut Recording> {
+        self.other_readings.iter_mut().filter_map(|reading| reading.history.as_mut())
     }
 
-    pub(crate) fn other_times_mut(&mut self) -> Option<&mut Recording> {
-        self.other_times.as_deref_mut()
-    }
-
+    /// The questions that may be combined in any way.
     pub(crate) fn questions(&self) -> Vec<Question> {
         Question::ALL.into_iter().filter(|&question| self.of(question).next().is_some()).collect()
+    }
+
+    /// The questions about ignored columns. They exclude each other, because only one column is the outcome.
+    pub(crate) fn column_questions(&self) -> impl Iterator<Item = Question> {
+        (0..self.columns.len())
+            .flat_map(|column| [Question::UnknownByColumn(column), Question::FailedByColumn(column)])
     }
 
     /// Whether a violation is open to doubt because of this question. A result of `holds` always is.
@@ -283,29 +399,41 @@ impl Guesses {
             Question::Rejection | Question::Comment | Question::NoEffect => {
                 set_outcome(seen, operations, Outcome::Refused);
             }
-            Question::Effect | Question::Failure | Question::Conflict | Question::Flag => {
+            Question::Outcome
+            | Question::Effect
+            | Question::Failure
+            | Question::Conflict
+            | Question::Flag => {
                 set_outcome(seen, operations, Outcome::Unknown);
             }
+            Question::UnknownByColumn(column) => self.columns[column].reread(seen, Outcome::Unknown),
+            Question::FailedByColumn(column) => self.columns[column].reread(seen, Outcome::Refused),
         }
     }
 
     /// Why a result depends on a question, and how to answer it.
     pub(crate) fn reason(&self, question: Question) -> String {
-        let Some(first) = self.of(question).next() else { return String::new() };
-        let (count, text) = (self.of(question).count(), excerpt(&first.text));
-        let which = match &first.place {
+        let first = self.of(question).next();
+        let text = first.map(|first| excerpt(&first.text)).unwrap_or_default();
+        let column = first.map_or("", |first| &first.column);
+        let count = self.of(question).count();
+        let which = match first.and_then(|first| first.place.as_ref()) {
             Some(place) => texts::starting_in(count, &text, place),
             None => texts::starting_with(count, &text),
         };
         match question {
             Question::Effect => texts::depends_on_effect(which),
-            Question::Failure => texts::depends_on_failure(which),
-            Question::Conflict => texts::depends_on_conflict(which, &first.column),
-            Question::Flag | Question::Rejection => texts::depends_on_flag(which, &first.column),
+            Question::Failure if column.is_empty() => texts::depends_on_failure(which),
+            Question::Failure => texts::depends_on_failure_in(which, column),
+            Question::Conflict => texts::depends_on_conflict(which, column),
+            Question::Flag | Question::Rejection => texts::depends_on_column(which, column, column),
             Question::Absence => texts::depends_on_absence(which, text.replace('\'', r"'\''")),
             Question::Comment => texts::depends_on_comment(which),
-            Question::NoEffect => texts::depends_on_outcome(which),
+            Question::Outcome | Question::NoEffect => texts::depends_on_outcome(which),
             Question::Initial => texts::DEPENDS_ON_INITIAL.to_owned(),
+            Question::UnknownByColumn(column) | Question::FailedByColumn(column) => {
+                self.columns[column].reason.clone()
+            }
         }
     }
 
@@ -315,12 +443,16 @@ impl Guesses {
             ErrorMeaning::Failed => Outcome::Refused,
         };
         let answered = self.all.extract_if(.., |guess| match guess.question {
-            Question::Effect | Question::Failure | Question::NoEffect => true,
+            Question::Effect | Question::Failure | Question::Outcome | Question::NoEffect => true,
             // The error of an operation that is recorded as successful can't show that it had no effect.
             Question::Conflict => meaning == ErrorMeaning::Unknown,
             _ => false,
         });
-        set_outcome(seen, answered.map(|guess| guess.operation), outcome);
+        let answered: BTreeSet<OpId> = answered.map(|guess| guess.operation).collect();
+        for column in &mut self.columns {
+            column.operations.retain(|operation| !answered.contains(operation));
+        }
+        set_outcome(seen, answered.into_iter(), outcome);
     }
 
     pub(crate) fn set_no_value(&mut self, seen: &mut Observations, text: &str) {
@@ -338,10 +470,18 @@ impl Guesses {
         }
         self.all.retain(|guess| match guess.question {
             Question::Absence => false,
-            Question::Failure | Question::Conflict | Question::Initial => !reads.contains(&guess.operation),
+            Question::Failure | Question::Outcome | Question::Conflict | Question::Initial => {
+                !reads.contains(&guess.operation)
+            }
             _ => true,
         });
         set_absent(seen, reads.into_iter());
+    }
+}
+
+impl DoubtfulColumn {
+    fn reread(&self, seen: &mut Observations, outcome: Outcome) {
+        set_outcome(seen, self.operations.iter().copied(), outcome);
     }
 }
 

@@ -17,15 +17,17 @@
 //! - `:index` is the event's number and `:time` is its time in nanoseconds, if every event has them. A value
 //!   of -1 means that there is none, and so does an index that is the same in all events. Other harnesses may
 //!   use [another unit](super::time_unit). The index orders the events, or else the time, or else the lines ([`timestamps`]).
+//!   Without an index, events that have the same time are concurrent.
 //! - `:final? true` marks a final read, as in Maelstrom's tests.
 //! - `:session` is Netsplit's extension, and says that a process continues another one's session. It is
 //!   needed because a Jepsen process ends after an `:info`, and never has two operations open.
 //!
 //! The events of the `:nemesis` are skipped, and so are markers that have neither a process nor an operation.
-//! Letter case doesn't matter in the names of fields, types and functions.
+//! Other fields may be the key or the time ([`own_fields`]). Letter case doesn't matter in the names of fields, types and functions.
 
 mod abandoned;
 mod keys;
+mod own_fields;
 mod timestamps;
 
 use std::borrow::Cow;
@@ -36,7 +38,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, Value};
 use netsplit_sim::time::{Span, Time};
 
-pub(super) use self::timestamps::Timestamps;
+pub(super) use self::own_fields::OwnFields;
 use super::decimal::PARTS;
 use super::instants::{self, Interval, Unit};
 use super::log::Log;
@@ -117,10 +119,10 @@ impl<'a> Event<'a> {
     pub(super) fn of(
         line: usize,
         mut fields: BTreeMap<Edn<'a>, Edn<'a>>,
-        timestamps: &mut Timestamps,
+        own: &mut OwnFields,
     ) -> Result<Option<Self>, Problem> {
         let problem = |field, expected: &str| Problem { line, field, expected: expected.to_owned() };
-        let expected = |field, expected| Err(problem(field, expected));
+        let expected = |field, expected: &str| Err(problem(field, expected));
         if fields.keys().any(|name| matches!(name, Edn::Key(name) if has_capitals(name))) {
             let lowered = |(name, value): (Edn<'a>, _)| (Edn::Key(word(&name).into_owned().into()), value);
             fields = fields.into_iter().map(lowered).collect();
@@ -141,7 +143,6 @@ impl<'a> Event<'a> {
         if process == Edn::Nil && is_marker() && !fields.values().any(suggests_operation) {
             return Ok(None);
         }
-        let mut take = |name: &'static str| fields.remove(&Edn::key(name)).unwrap_or(Edn::Nil);
         let process = match &process {
             Edn::Int(process) => *process,
             // Skipping a client's operation could change the result.
@@ -150,11 +151,12 @@ impl<'a> Event<'a> {
             _ => return expected("process", texts::CLIENT_OR_NAME),
         };
         let kind = match &*kind {
+            word if let Some(kind) = own.kind(word, Function::of(&name)) => kind,
             "invoke" => Kind::Invoke,
             "ok" => Kind::Ok,
             "fail" => Kind::Fail,
             "info" => Kind::Info,
-            _ => return expected(":type", texts::EVENT_TYPES),
+            _ => return expected(":type", &texts::or_own_words(texts::EVENT_TYPES)),
         };
         let f = match Function::of(&name) {
             Some(f) => f,
@@ -162,6 +164,8 @@ impl<'a> Event<'a> {
             None if kind != Kind::Invoke => Function::Read,
             None => return expected(":f", &unsupported::instead_of(&name, texts::EDN_CALLS)),
         };
+        let own_time = own.take_time(line, &mut fields)?;
+        let mut take = |name: &'static str| fields.remove(&Edn::key(name)).unwrap_or(Edn::Nil);
         let number = |field, told: Edn<'_>| match told {
             Edn::Nil | Edn::Int(-1) => Ok(None),
             Edn::Int(number) if number >= 0 => Ok(Some(number as u64)),
@@ -185,11 +189,14 @@ impl<'a> Event<'a> {
             value: untagged(value),
             session,
             index: number(":index", take("index"))?,
-            time: number(":time", take("time"))?.map(Time),
+            time: match own_time {
+                None => number(":time", take("time"))?.map(Time),
+                time => time,
+            },
             found_another: word(&take("error")) == ANOTHER_VALUE,
             is_final: take("final?") == Edn::Bool(true),
         };
-        timestamps.check(&event, &fields)?;
+        own.complete(&mut event, &mut fields)?;
         match (kind, f) {
             (Kind::Ok, Function::Add) => {
                 if let Some(sum) = fields.iter().find_map(|(name, value)| sum(&word(name), value)) {
@@ -288,7 +295,7 @@ pub(super) fn append<'a>(
 /// Builds the history from events that all have a time, and no index.
 pub(super) fn history_by_time(mut events: Vec<Event<'_>>, only_key: &str) -> Result<Recording, Problem> {
     events.put_in_order_by_key(|event| event.time);
-    let mut seen = history("", events, only_key)?;
+    let mut seen = history_in_order(Log::new("")?, events, only_key)?;
     // Events with the same time must not be ordered by their lines or their files.
     let fixed = |time: Time| i128::from(time.0) * PARTS;
     let operations = seen.observations.operations.iter();
@@ -301,20 +308,27 @@ pub(super) fn history_by_time(mut events: Vec<Event<'_>>, only_key: &str) -> Res
 
 /// Builds the history from a text's events. `only_key` is the name to use for an unnamed key.
 pub(super) fn history(text: &str, mut events: Vec<Event<'_>>, only_key: &str) -> Result<Recording, Problem> {
-    let mut log = Log::new(text)?;
+    let log = Log::new(text)?;
     // An index that never changes was never set.
     if events.len() > 1 && events.iter().all(|event| event.index == events[0].index) {
         events.iter_mut().for_each(|event| event.index = None);
     }
-    if events.iter().all(|event| event.index.is_none())
-        && let Err(problem) = timestamps::check_times(&events)
-    {
-        let has_times = events.iter().all(|event| event.time.is_some());
-        return if has_times { history_by_time(events, only_key) } else { Err(problem) };
+    if events.iter().all(|event| event.index.is_none()) {
+        // A time that never changes was never set either.
+        let has_times = events.iter().all(|event| event.time.is_some())
+            && events.iter().any(|event| event.time != events[0].time);
+        if has_times && !events.is_sorted_by(|earlier, later| earlier.time < later.time) {
+            return history_by_time(events, only_key);
+        }
+        timestamps::check_times(&events)?;
     }
     if events.iter().all(|event| event.index.is_some()) && !events.is_sorted_by_key(|event| event.index) {
         events.put_in_order_by_key(|event| event.index);
     }
+    history_in_order(log, events, only_key)
+}
+
+fn history_in_order(mut log: Log, mut events: Vec<Event<'_>>, only_key: &str) -> Result<Recording, Problem> {
     abandoned::check(&events)?;
     keys::assign(&mut log.builder, &mut events, only_key)?;
     let (sets, lists) = collections(&events);

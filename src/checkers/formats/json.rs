@@ -9,13 +9,15 @@ use std::collections::BTreeMap;
 use clojure_reader::edn::Edn;
 use serde_json::{Map, Value as Json};
 
-use super::jepsen::{self, Event, Timestamps};
+use super::jepsen::{self, Event, OwnFields};
+use super::mapping::Mapping;
 use super::{items, limits};
 use crate::formats::jsonl::Problem;
 use crate::recording::Recording;
 use crate::texts::files as texts;
 
 const MARKER_LINES: usize = 20;
+const CALL_BYTES: usize = 1 << 16;
 
 /// Parses the object at the start of a text, and returns it with the rest of the text.
 pub(crate) fn object(line: usize, text: &str) -> Result<(Map<String, Json>, &str), Problem> {
@@ -111,6 +113,12 @@ pub(super) fn has_events(text: &str) -> bool {
     is_event(text) || limits::entry(text).lines().take(MARKER_LINES).skip(1).any(is_call)
 }
 
+/// Whether a text has the type of a call near its start. Whole operations may have a `type` of `ok` too.
+pub(super) fn has_calls(text: &str) -> bool {
+    let start = &text.as_bytes()[..text.len().min(CALL_BYTES)];
+    start.windows(7).any(|part| part.eq_ignore_ascii_case(b"invoke\""))
+}
+
 fn is_event(text: &str) -> bool {
     first_object(text).is_some_and(|object| {
         let field =
@@ -137,16 +145,20 @@ pub(super) fn has_own_fields(text: &str, mapping: &str) -> bool {
         .is_some_and(|object| !mapping.is_empty() || !standard.iter().all(|name| object.contains_key(*name)))
 }
 
-pub(super) fn read(text: &str) -> Result<Recording, Problem> {
-    read_leniently(text, |text| jepsen::history(text, events(text)?, jepsen::ONLY_KEY))
+pub(super) fn read(text: &str, mapping: &Mapping<'_>) -> Result<Recording, Problem> {
+    read_leniently(text, |text| {
+        let mut own = OwnFields::new(mapping);
+        let history = jepsen::history(text, events(text, &mut own)?, jepsen::ONLY_KEY)?;
+        Ok(own.finish(history))
+    })
 }
 
-pub(super) fn events(text: &str) -> Result<Vec<Event<'static>>, Problem> {
-    let (mut events, mut timestamps) = (Vec::new(), Timestamps::default());
+pub(super) fn events(text: &str, own: &mut OwnFields) -> Result<Vec<Event<'static>>, Problem> {
+    let mut events = Vec::new();
     items::each(text, |line, rest| {
         let (object, after) = object(line, rest)?;
         let fields = object.into_iter().map(|(name, value)| (Edn::Key(name.into()), edn(value)));
-        jepsen::push(&mut events, Event::of(line, fields.collect(), &mut timestamps)?)?;
+        jepsen::push(&mut events, Event::of(line, fields.collect(), own)?)?;
         Ok(after)
     })?;
     Ok(events)

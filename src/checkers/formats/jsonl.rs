@@ -36,6 +36,7 @@ use serde_json::{Map, Value as Json, json};
 
 use crate::formats::decimal::{self, PARTS};
 use crate::formats::instants::{self, Interval, Scale, Timing, Unit};
+use crate::formats::mapping::Mapping;
 use crate::formats::spelling::exact_number;
 use crate::formats::table::fields::{self, FIELDS_LIMIT, cell};
 use crate::formats::table::outcomes::Recorded;
@@ -70,11 +71,15 @@ impl fmt::Display for Problem {
 impl std::error::Error for Problem {}
 
 pub fn read(text: &str) -> Result<Observations, Problem> {
-    parse(text).map(|seen| seen.observations)
+    parse(text, &Mapping::default()).map(|seen| seen.observations)
 }
 
-pub(super) fn parse(text: &str) -> Result<Recording, Problem> {
-    json::read_leniently(text, |text| Ok(Reader::read(Builder::new(text)?, text)?.finish()))
+pub(super) fn parse(text: &str, mapping: &Mapping<'_>) -> Result<Recording, Problem> {
+    json::read_leniently(text, |text| {
+        let mut builder = Builder::new(text)?;
+        builder.outcomes = mapping.outcomes.clone();
+        Ok(Reader::read(builder, text)?.finish())
+    })
 }
 
 /// Adds the operations of one of several files. Times in nanoseconds take precedence, because `call` and
@@ -215,7 +220,7 @@ fn slot(name: &str) -> Option<usize> {
 
 fn update_returned(builder: &mut Builder, call: Call, result: &Json) {
     let nested = result.as_object().and_then(|fields| names::nested_sums().find_map(|name| fields.get(name)));
-    builder.update_returned(call, &cell(nested.unwrap_or(result)));
+    builder.update_returned_json(call, nested.unwrap_or(result));
 }
 
 impl<'t> Reader<'t> {
@@ -329,7 +334,17 @@ impl<'t> Reader<'t> {
             _ => field("value")?,
         };
         let (call, returned, ok) = (field("call")?, field("return")?, field("ok")?);
-        let out = if is_read && ok.as_bool() == Some(true) { field("out")? } else { &Json::Null };
+        let mapped =
+            if ok.is_boolean() || ok.is_null() { None } else { self.builder.outcomes.get(&cell(ok)) };
+        let ok = match mapped {
+            None => ok,
+            Some(Status::NotFound) if !is_read && !value.is_null() => &Json::Bool(false),
+            Some(Status::Succeeded | Status::NotFound) => &Json::Bool(true),
+            Some(Status::Failed) => &Json::Bool(false),
+            Some(Status::Unknown) => &Json::Null,
+        };
+        let has_result = is_read && ok.as_bool() == Some(true) && mapped != Some(Status::NotFound);
+        let out = if has_result { field("out")? } else { &Json::Null };
         let (invoked, returned) = self.events(call, returned)?;
         let call = Values(&mut self.builder).call(&f, value)?;
         let key = self.builder.key(Name::Text(key));
@@ -431,7 +446,10 @@ impl<'t> Reader<'t> {
             // The error only ends the sample. The reader reports a real one when it gets there.
             let _ = items::each(self.text, |line, rest| {
                 let (object, after) = json::object(line, rest)?;
-                if object.get("ok") == Some(&Json::Bool(true)) {
+                let is_success = |ok: &Json| {
+                    *ok == true || self.builder.outcomes.get(&cell(ok)) == Some(Status::Succeeded)
+                };
+                if object.get("ok").is_some_and(is_success) {
                     let texts = object.into_iter().filter(|(_, value)| outcomes::is_error(&cell(value)));
                     filled.extend(texts.map(|(name, _)| name));
                 }
@@ -476,7 +494,7 @@ impl<'t> Reader<'t> {
             (Json::Bool(true), _) => Ok(Outcome::Done),
             (Json::Bool(false), _) if matches!(call, Call::Cas { .. }) => Ok(Outcome::NotSwapped),
             (Json::Bool(false), _) => Ok(Outcome::Refused),
-            _ => self.expected("ok", texts::OK_VALUES),
+            _ => self.expected("ok", texts::or_own_words(texts::OK_VALUES)),
         }
     }
 }

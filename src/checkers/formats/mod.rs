@@ -17,6 +17,7 @@
 
 mod absent;
 mod builder;
+mod candidates;
 mod console;
 mod decimal;
 mod edn;
@@ -33,6 +34,7 @@ pub mod jsonl;
 mod kv;
 mod limits;
 mod log;
+mod mapping;
 mod several;
 mod spelling;
 mod table;
@@ -46,6 +48,7 @@ mod untimed;
 use std::borrow::Cow;
 use std::fmt;
 
+use self::mapping::Mapping;
 pub use crate::formats::jsonl::Problem;
 use crate::history::observation::Observations;
 use crate::recording::Recording;
@@ -150,22 +153,34 @@ pub struct Reading<'a> {
     /// The meaning of a table's columns, such as `client=who,start=from` or `client=#1,start=#2`. If it is
     /// empty, the columns are recognised by name.
     pub columns: &'a str,
+    /// The file's own words for outcomes, such as `ok=acknowledged,unknown=uncertain`.
+    pub outcomes: &'a str,
     /// The initial value of registers, or empty if they have none.
     pub initial: &'a str,
 }
 
 /// Parses a history in any of the formats.
 pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Recording), Problem> {
+    let (format, mut seen) = open_as_given(text, reading)?;
+    guesses::try_columns(&mut seen, reading.columns, &|columns| {
+        let reading = Reading { format: Some(format), columns, ..reading };
+        open_as_given(text, reading).ok().map(|(_, other)| other)
+    });
+    Ok((format, seen))
+}
+
+/// Parses a history without trying its ignored columns.
+fn open_as_given(text: &str, reading: Reading<'_>) -> Result<(Format, Recording), Problem> {
     limits::check(text)?;
+    let mapping = Mapping::of(reading)?;
     let (text, note) = contents(text);
     let text = &*text;
     let format = format_of(text, reading)?;
     let seen = match format {
-        Format::Table => table::read(text, reading.columns),
         Format::JsonLines if json::has_own_fields(text, reading.columns) => {
-            table::read_objects(text, reading.columns)
+            table::read_objects(text, &mapping)
         }
-        _ => parse(format, text),
+        _ => parse(format, text, &mapping),
     };
     let mut seen = seen.map_err(|problem| match format {
         Format::JsonLines | Format::JepsenJson | Format::JepsenEdn => with_hidden_character(problem, text),
@@ -181,9 +196,9 @@ pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Recording), Pro
 fn complete(seen: &mut Recording, format: Format, initial: &str) {
     set_initial_value(&mut seen.observations, format, initial);
     seen.guesses.begin_with(initial, &seen.observations);
-    seen.guesses.other_times_mut().into_iter().for_each(|other| complete(other, format, initial));
+    seen.guesses.other_histories_mut().for_each(|other| complete(other, format, initial));
     let are_jepsens = matches!(format, Format::JepsenEdn | Format::JepsenJson | Format::PorcupineKv);
-    seen.times = time_unit::BareTimes::infer(&mut seen.observations, are_jepsens);
+    seen.times = time_unit::BareTimes::infer(&mut seen.observations, are_jepsens && !seen.has_time_unit);
 }
 
 /// The part of a text that holds the history, and a note if the rest may have operations too.
@@ -193,6 +208,11 @@ fn contents(text: &str) -> (Cow<'_, str>, Option<String>) {
 
 fn format_of(text: &str, reading: Reading<'_>) -> Result<Format, Problem> {
     let mapped = (!reading.columns.is_empty()).then(|| {
+        match detect(text).filter(|_| jepsen::OwnFields::can_map(reading.columns)) {
+            Some(format @ (Format::JepsenEdn | Format::PorcupineKv)) if text.contains('{') => return format,
+            Some(Format::JepsenJson) if json::has_calls(text) => return Format::JepsenJson,
+            _ => {}
+        }
         let is_json = items::skip(items::skip(text).trim_start_matches('[')).starts_with('{');
         if is_json { Format::JsonLines } else { Format::Table }
     });
@@ -229,12 +249,17 @@ fn with_hidden_character(problem: Problem, text: &str) -> Problem {
 /// The columns of a text, if it is a table or JSON with its own field names. `told` assigns their meanings, as
 /// in [`Reading::columns`].
 pub fn columns(text: &str, told: &str) -> Option<Columns> {
+    columns_under(text, Reading { columns: told, ..Reading::default() })
+}
+
+fn columns_under(text: &str, reading: Reading<'_>) -> Option<Columns> {
     limits::check(text).ok()?;
+    let mapping = Mapping::of(reading).ok()?;
     let text = &*contents(text).0;
-    match format_of(text, Reading { columns: told, ..Reading::default() }).ok()? {
-        Format::Table => table::columns(text, told).ok()?,
-        Format::JsonLines if json::has_own_fields(text, told) => {
-            table::survey(&json::without_trailing_commas(text)).ok()?.columns(told).ok()
+    match format_of(text, reading).ok()? {
+        Format::Table => table::columns(text, &mapping).ok()?,
+        Format::JsonLines if json::has_own_fields(text, reading.columns) => {
+            table::survey(&json::without_trailing_commas(text)).ok()?.columns(&mapping).ok()
         }
         _ => None,
     }
@@ -293,17 +318,17 @@ pub fn detect(text: &str) -> Option<Format> {
 }
 
 pub fn read(format: Format, text: &str) -> Result<Observations, Problem> {
-    parse(format, text).map(|seen| seen.observations)
+    parse(format, text, &Mapping::default()).map(|seen| seen.observations)
 }
 
-fn parse(format: Format, text: &str) -> Result<Recording, Problem> {
+fn parse(format: Format, text: &str, mapping: &Mapping<'_>) -> Result<Recording, Problem> {
     let text = &*tidy(text);
     match format {
-        Format::JsonLines => jsonl::parse(text),
-        Format::JepsenEdn | Format::PorcupineKv => edn::read(text),
+        Format::JsonLines => jsonl::parse(text, mapping),
+        Format::JepsenEdn | Format::PorcupineKv => edn::read(text, mapping),
         Format::PorcupineEtcd => console::read(text),
-        Format::JepsenJson => json::read(text),
-        Format::Table => table::read(text, ""),
+        Format::JepsenJson => json::read(text, mapping),
+        Format::Table => table::read(text, mapping),
         Format::Textbook => textbook::read(text),
     }
 }

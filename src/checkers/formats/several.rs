@@ -9,6 +9,7 @@ use std::fmt;
 
 use super::instants::{Scale, Timing};
 use super::jsonl::{self, BYTES_LIMIT};
+use super::mapping::Mapping;
 use super::table::{self, Columns, Fields, objects};
 use super::{Builder, Format, Problem, Reading, absent, edn, guesses, jepsen, json, limits, textbook};
 use crate::recording::Recording;
@@ -86,10 +87,23 @@ pub fn open_all(
 ) -> Result<(Format, Recording), FileProblem> {
     if let [(name, text)] = files {
         return super::open(text, reading).map_err(|problem| {
-            let columns = super::columns(text, reading.columns).filter(|columns| columns.missing().is_some());
+            let columns = super::columns_under(text, reading).filter(|columns| columns.missing().is_some());
             FileProblem { columns: columns.map(Box::new), ..in_file(name)(problem) }
         });
     }
+    let (format, mut seen) = open_as_given(files, reading)?;
+    guesses::try_columns(&mut seen, reading.columns, &|columns| {
+        open_as_given(files, Reading { columns, ..reading }).ok().map(|(_, other)| other)
+    });
+    Ok((format, seen))
+}
+
+/// Parses several files without trying their ignored columns.
+fn open_as_given(
+    files: &[(String, String)],
+    reading: Reading<'_>,
+) -> Result<(Format, Recording), FileProblem> {
+    let mapping = Mapping::of(reading).map_err(in_file(files.first().map_or("", |(name, _)| name)))?;
     let (mut parsed, mut bytes, mut notes) = (Vec::new(), 0, Vec::new());
     for (name, text) in files {
         bytes += text.len();
@@ -106,9 +120,9 @@ pub fn open_all(
     }
     let format = parsed.first().map_or(Format::JsonLines, |file| file.format);
     let mut seen = if parsed.iter().any(File::has_events) {
-        of_events(&parsed)?
+        of_events(&parsed, &mapping)?
     } else {
-        guesses::with_both_times(|builder| of_operations(builder, &parsed, reading.columns))?
+        guesses::with_both_times(&mapping, |builder| of_operations(builder, &parsed, &mapping))?
     };
     seen.observations.notes.append(&mut notes);
     seen.caveats.extend(parsed.iter().filter_map(|file| file.note.clone()));
@@ -116,7 +130,11 @@ pub fn open_all(
     Ok((format, seen))
 }
 
-fn of_operations(mut builder: Builder, files: &[File<'_>], mapping: &str) -> Result<Recording, FileProblem> {
+fn of_operations(
+    mut builder: Builder,
+    files: &[File<'_>],
+    mapping: &Mapping<'_>,
+) -> Result<Recording, FileProblem> {
     // A reader's file and a writer's have different fields, so one mapping can only fit them together.
     let mut fields = Fields::default();
     for file in files.iter().filter(|file| file.has_own_fields) {
@@ -175,7 +193,7 @@ fn add(
     builder: &mut Builder,
     file: &File<'_>,
     fields: &mut Fields,
-    mapping: &str,
+    mapping: &Mapping<'_>,
 ) -> Result<(Timing, bool), FileProblem> {
     let (text, locate) = (&*file.text, in_file(file.name));
     let untimed = Timing { scale: Scale::Untimed, intervals: Vec::new() };
@@ -202,13 +220,15 @@ fn add(
     Ok((timing.map_err(locate)?, has_keys))
 }
 
-fn of_events(files: &[File<'_>]) -> Result<Recording, FileProblem> {
+fn of_events(files: &[File<'_>], mapping: &Mapping<'_>) -> Result<Recording, FileProblem> {
     // The lines are numbered through all files, so that a problem can be traced to its file.
     let (mut all, mut starts, mut lines) = (Vec::new(), Vec::new(), 0);
+    let mut own = jepsen::OwnFields::new(mapping);
     for file in files {
+        own.begin_file();
         let events = match file.format {
-            Format::JepsenEdn | Format::PorcupineKv => edn::events(&file.text),
-            Format::JepsenJson => json::events(&file.text),
+            Format::JepsenEdn | Format::PorcupineKv => edn::events(&file.text, &mut own),
+            Format::JepsenJson => json::events(&file.text, &mut own),
             Format::PorcupineEtcd => return expected(file.name, texts::EVENTS_WITH_TIMES),
             _ => return expected(file.name, texts::EVENTS_IN_EVERY_FILE),
         };
@@ -216,7 +236,7 @@ fn of_events(files: &[File<'_>]) -> Result<Recording, FileProblem> {
         starts.push(lines);
         lines += file.text.lines().count();
     }
-    jepsen::history_by_time(all, jepsen::ONLY_KEY).map_err(|problem| {
+    jepsen::history_by_time(all, jepsen::ONLY_KEY).map(|history| own.finish(history)).map_err(|problem| {
         let file = starts.iter().rposition(|&start| start < problem.line).unwrap_or_default();
         in_file(files[file].name)(Problem { line: problem.line - starts[file], ..problem })
     })

@@ -5,7 +5,8 @@
 //!   assigns them.
 //! - Times are dates, or numbers in any unit ([`times`], [`separators`]), and the rows may be in any order.
 //!   A duration may replace the start or the end ([`durations`]). Without times, each client's rows must be in the order of its operations.
-//! - A read's result is in the value column, or in a column of its own. An empty cell means no value.
+//! - A read's result is in the value column, or in a column of its own. An empty cell means no value,
+//!   and a row may leave out its last empty cells.
 //! - An operation with an end time succeeded, unless its result says otherwise. An error's text may show
 //!   that it could still have taken effect ([`super::errors`]).
 //!
@@ -26,6 +27,7 @@ mod rows;
 mod separators;
 mod survey;
 pub(super) mod times;
+mod watched;
 pub(super) mod words;
 
 use std::cell::OnceCell;
@@ -45,9 +47,11 @@ use self::rows::{Row, rows};
 use self::separators::Separators;
 pub(super) use self::survey::SAMPLE_ROWS;
 use self::times::Clock;
+use self::watched::Watched;
 use self::words::Status;
 use super::guesses::Question;
 use super::instants::{Interval, Timing};
+use super::mapping::Mapping;
 use super::spelling::{exact_number, letters};
 use super::unchecked::Doubt;
 use super::{Builder, Name, absent, guesses, json, limits, unsupported};
@@ -60,7 +64,7 @@ use crate::texts::files as texts;
 const HEADER_ROWS: usize = 8;
 
 /// Whether a text looks like a table: it has columns for clients and operations, or two consecutive rows near
-/// the top have the same number of cells, at least four.
+/// the top have at least four cells. The second needs as many as the first, unless it names an operation.
 pub(super) fn is_table(text: &str) -> bool {
     let names_two = |row| {
         Columns::of(&row, "").is_ok_and(|columns| columns.has(Column::Client) && columns.has(Column::Op))
@@ -68,8 +72,14 @@ pub(super) fn is_table(text: &str) -> bool {
     if rows(text).take(HEADER_ROWS).any(names_two) {
         return true;
     }
-    let cells: Vec<usize> = rows(text).take(HEADER_ROWS).map(|row| row.cells.len()).collect();
-    cells.windows(2).any(|pair| pair[0] == pair[1] && pair[0] > 3)
+    let names_an_operation =
+        |row: &Row<'_>| row.cells.iter().any(|cell| words::operation(&letters(cell)).is_some());
+    let first: Vec<Row<'_>> = rows(text).take(HEADER_ROWS).collect();
+    first.windows(2).any(|pair| {
+        let width = pair[1].cells.len();
+        width > 3
+            && (width == pair[0].cells.len() || width < pair[0].cells.len() && names_an_operation(&pair[1]))
+    })
 }
 
 /// Whether one of the first rows names the columns that every history has.
@@ -79,13 +89,13 @@ pub(super) fn has_header(text: &str) -> bool {
         .any(|row| Columns::of(&row, "").is_ok_and(|columns| columns.missing().is_none()))
 }
 
-/// The columns of a table, or `None` if it has no rows. `mapping` assigns the columns that have unusual
-/// names, as in `client=who,start=from`.
-pub(super) fn columns(text: &str, mapping: &str) -> Result<Option<Columns>, Problem> {
+/// The columns of a table, or `None` if it has no rows.
+pub(super) fn columns(text: &str, mapping: &Mapping<'_>) -> Result<Option<Columns>, Problem> {
     let is_whole = |columns: &Result<Columns, _>| {
         columns.as_ref().is_ok_and(|columns: &Columns| columns.missing().is_none())
     };
-    let headers = rows(text).take(HEADER_ROWS).map(|row| (row.cells.len(), Columns::of(&row, mapping)));
+    let headers =
+        rows(text).take(HEADER_ROWS).map(|row| (row.cells.len(), Columns::of(&row, mapping.columns)));
     // The header is the first row that names all required columns. Otherwise the widest row is used to report
     // what is missing.
     let header = headers.reduce(|best, next| {
@@ -94,14 +104,15 @@ pub(super) fn columns(text: &str, mapping: &str) -> Result<Option<Columns>, Prob
     });
     let mut columns = header.map(|(_, columns)| columns).transpose()?;
     if let Some(columns) = &mut columns {
+        columns.outcomes = mapping.outcomes.clone();
         survey::settle(columns, text);
     }
     Ok(columns)
 }
 
-pub(super) fn read(text: &str, mapping: &str) -> Result<Recording, Problem> {
+pub(super) fn read(text: &str, mapping: &Mapping<'_>) -> Result<Recording, Problem> {
     limits::check(text)?;
-    guesses::with_both_times(|mut builder| {
+    guesses::with_both_times(mapping, |mut builder| {
         let Some(columns) = columns(text, mapping)? else { return Ok(builder.finish(false)) };
         let timing = add(&mut builder, text, columns)?;
         absent::resolve(&mut builder.observations, absent::is_spelling);
@@ -116,10 +127,10 @@ pub(super) fn survey(text: &str) -> Result<Fields, Problem> {
     Ok(fields)
 }
 
-pub(super) fn read_objects(text: &str, mapping: &str) -> Result<Recording, Problem> {
+pub(super) fn read_objects(text: &str, mapping: &Mapping<'_>) -> Result<Recording, Problem> {
     json::read_leniently(text, |text| {
         limits::check(text)?;
-        guesses::with_both_times(|mut builder| {
+        guesses::with_both_times(mapping, |mut builder| {
             let mut fields = survey(text)?;
             let columns = fields.columns(mapping)?.whole()?;
             let timing = objects::add(&mut builder, text, &mut fields, &columns)?;
@@ -144,6 +155,7 @@ pub(super) fn add(builder: &mut Builder, text: &str, columns: Columns) -> Result
         clock: None,
         end_unit: columns.unit(Column::End),
         durations: None,
+        watched: Watched::new(builder, &columns),
         columns,
         separators: Separators::of(text),
         intervals: Vec::new(),
@@ -166,12 +178,15 @@ pub(super) fn add(builder: &mut Builder, text: &str, columns: Columns) -> Result
         if let Some(damage) = damage(&table.columns, &row) {
             return builder.expected("", damage);
         }
+        if table.watched.has_possible_times() && !entries::is_fault(&table.columns, &row) {
+            table.watched.add_row(builder, |place| row.cell(Some(place)).into());
+        }
         if let Some(entry) = open.add(&table.columns, row)? {
-            table.operation(builder, &entry)?;
+            table.operation(builder, &entry).map_err(|problem| table.columns.with_advice(problem))?;
         }
     }
     for entry in open.unanswered() {
-        table.operation(builder, &entry)?;
+        table.operation(builder, &entry).map_err(|problem| table.columns.with_advice(problem))?;
     }
     let columns = &table.columns;
     builder.observations.notes.extend(ignored.notes(columns));
@@ -192,7 +207,7 @@ pub(super) fn add(builder: &mut Builder, text: &str, columns: Columns) -> Result
 fn damage(columns: &Columns, row: &Row<'_>) -> Option<String> {
     if let Some(damage) = row.damage {
         Some(damage.to_owned())
-    } else if row.cells.len() < columns.width() && !entries::is_fault(columns, row) {
+    } else if !row.has_line_end && row.cells.len() < columns.width() && !entries::is_fault(columns, row) {
         Some(texts::short_row(columns.width(), row.cells.len()))
     } else {
         row.cells.iter().find(|cell| is_error(cell)).map(texts::spreadsheet_error)
@@ -207,6 +222,7 @@ struct Table<'t> {
     /// The unit in the end column's name, in nanoseconds.
     end_unit: Option<i128>,
     durations: Option<Durations>,
+    watched: Watched,
     separators: Separators<'t>,
     intervals: Vec<Interval>,
     /// The written values that look like errors. Finding them takes another pass, which few tables need.
@@ -311,10 +327,10 @@ impl Table<'_> {
         let of_phase = extras.phases.as_ref().and_then(|phases| phases.status(&self.columns, row));
         let result = self.columns.cell(row, Column::Result);
         let Some(of_result) = outcomes::of_column(builder, &self.columns, result) else {
-            return builder.expected("result", texts::RESULTS);
+            return builder.expected("result", texts::or_own_words(texts::and_found(texts::RESULTS, result)));
         };
         let status = match of_result {
-            Status::Succeeded if letters(result).is_empty() => of_phase,
+            Status::Succeeded if result.is_empty() => of_phase,
             Status::Succeeded => of_phase.or(Some(Status::Succeeded)),
             other => Some(other),
         };
@@ -441,10 +457,17 @@ impl Table<'_> {
         let cell = |column| self.columns.cell(row, column);
         let has_client = self.columns.has(Column::Client);
         if has_client && cell(Column::Client).is_empty() {
-            return builder.expected("client", texts::NAME_IN_EVERY_ROW);
+            return builder.expected("client", texts::or_no_client(texts::NAME_IN_EVERY_ROW));
         }
         let call = self.call(builder, row)?;
         let outcome = self.outcome(builder, call, entry, ended.is_some())?;
+        self.watched.add_call(builder, |place| row.cell(Some(place)).into());
+        if let Some(response) = entry.response().filter(|_| self.watched.has_possible_outcomes()) {
+            let phases = self.columns.extras.phases.as_ref();
+            if phases.is_none_or(|phases| phases.status(&self.columns, response).is_none()) {
+                self.watched.add_response(builder, call, outcome, |place| response.cell(Some(place)).into());
+            }
+        }
         let client = if has_client { name(cell(Column::Client)) } else { unnamed_client(builder) };
         let key = match cell(Column::Key) {
             "" => super::jepsen::ONLY_KEY,

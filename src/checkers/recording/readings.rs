@@ -1,7 +1,7 @@
 //! Checks every plausible reading of a file. A result stands only if all readings have it.
 
 use super::{Checked, Recording, checkers, explain_each, own_order};
-use crate::formats::guesses::Question;
+use crate::formats::guesses::{Guesses, Question};
 use crate::history::observation::Observations;
 use crate::models::bounded_staleness;
 use crate::{Bounds, Checker, Input, Verdict, linearizability, texts};
@@ -11,20 +11,26 @@ pub(super) fn check_all<'c>(
     history: &Recording,
     bounds: Bounds,
     budget: u64,
-    check: impl Fn(&Input<'_>) -> Vec<Checked<'c>>,
+    check: &dyn Fn(&Input<'_>) -> Vec<Checked<'c>>,
 ) -> Vec<Checked<'c>> {
-    let mut results = check_outcomes(history, bounds, budget, &check);
-    if let Some((reason, other)) = history.guesses.other_times() {
-        for (result, other) in results.iter_mut().zip(check_outcomes(other, bounds, budget, &check)) {
-            if result.1.kind() != other.1.kind() && !matches!(result.1, Verdict::Unknown(_)) {
-                leave_open(result, reason.to_owned());
+    let is_decided = |result: &Checked<'_>| !matches!(result.1, Verdict::Unknown(_));
+    let mut results = check_outcomes(history, bounds, budget, check);
+    for reading in &history.guesses.other_readings {
+        if !results.iter().any(is_decided) {
+            break;
+        }
+        let others = reading.history.as_ref().map(|other| check_all(other, bounds, budget, check));
+        for result in results.iter_mut().filter(|result| is_decided(result)) {
+            let other = others.iter().flatten().find(|other| other.0.name == result.0.name);
+            if other.is_none_or(|other| other.1.kind() != result.1.kind()) {
+                leave_open(result, reading.reason.clone());
             }
         }
     }
     results
 }
 
-/// Checks every reading of the outcomes, under one reading of the times.
+/// Checks every reading of the outcomes, under one reading of the times and the keys.
 fn check_outcomes<'c>(
     history: &Recording,
     bounds: Bounds,
@@ -42,7 +48,7 @@ fn check_outcomes<'c>(
     };
     let mut results = check(&history.observations);
     let is_linearizable = is_linearizable(&results);
-    for questions in combinations(&history.guesses.questions()) {
+    for questions in readings(&history.guesses) {
         let is_lenient = questions.iter().all(|question| question.is_lenient());
         let may_excuse = questions.iter().all(|&question| history.guesses.may_excuse(question));
         let is_open = |(checker, verdict, _): &Checked<'_>| {
@@ -85,6 +91,17 @@ fn is_linearizable(results: &[Checked<'_>]) -> bool {
 
 fn holds((checker, verdict, _): &Checked<'_>, wanted: &Checker) -> bool {
     checker.name == wanted.name && *verdict == Verdict::Holds
+}
+
+/// The questions that each other reading of the outcomes answers with yes.
+fn readings(guesses: &Guesses) -> Vec<Vec<Question>> {
+    let combined: Vec<Vec<Question>> = combinations(&guesses.questions()).collect();
+    let mut all = combined.clone();
+    for column in guesses.column_questions() {
+        all.push(vec![column]);
+        all.extend(combined.iter().map(|others| [&[column], &others[..]].concat()));
+    }
+    all
 }
 
 /// Every combination but the empty one. Each comes after its subsets, so that a reason names no needless question.

@@ -16,14 +16,17 @@ texts! {
     if_it_compared(sentence) = "{sentence}; this counts only if the compare-and-set failed because it found another value";
 
     NEEDS_TIMES = "This model needs times: it depends on when each operation started and ended, and this history doesn't say";
+    times_may_be_ignored(column) = "This model needs times, and none were recognised. If `{column}` or other ignored columns \
+        have them, name those with `--columns start=NAME,end=NAME`";
+    with_more_budget(reason) = "{reason}. `--budget` allows more steps";
     UNCHECKED_SUMS = "No violation was found, but the sums that additions returned aren't checked, and they could \
         show one. To check them, record each addition as a cas from the old sum to the new one, and either \
         drop the sums or add an outcome column";
     UNCHECKED_PREVIOUS_VALUES = "No violation was found, but writes seem to return the previous value, which isn't \
         checked and could show one. To check it, record each write as a cas from the previous value to the new one. \
-        Otherwise, leave those results out";
+        If a result only says that the write succeeded, pass `--outcomes ok=WORD`. Otherwise, leave those results out";
     UNCLEAR_OUTCOMES = "No violation was found, but some responses don't say whether their update succeeded, and \
-        that could hide one. Add an outcome column that says `ok` or `failed`";
+        that could hide one. Say what they mean with `--outcomes ok=WORD,failed=WORD`, or add an outcome column";
     starting_with(count, text) = "{count} in all, starting with `{text}`";
     starting_in(count, text, place) = "{count} in all, starting with `{text}` in {place}";
     depends_on_effect(which) = "The result depends on failed updates whose error doesn't say whether they took effect \
@@ -31,17 +34,26 @@ texts! {
         had no effect, pass `--errors failed` or remove the error's text";
     depends_on_failure(which) = "The result depends on operations that aren't recorded as failed, but have a text that \
         may be an error ({which}). If it is an error, pass `--errors unknown` or record their outcome as unknown. \
-        If the text is in a column of its own and means nothing, pass `--columns result=none`";
-    depends_on_outcome(which) = "The result depends on updates with an unfamiliar outcome ({which}). If they had no \
-        effect, pass `--errors failed`, and if they may have, `--errors unknown`. If they succeeded, record them as `ok`";
+        If it is a response with another meaning, give that meaning as in `--outcomes ok=WORD`";
+    depends_on_failure_in(which, column) = "The result depends on `{column}`, which was ignored, but has texts that may be \
+        errors ({which}). If it is the outcome, pass `--columns result={column}`. If it only has errors, pass \
+        `--errors unknown`. Otherwise, name the right column, or pass `--columns result=none`";
+    depends_on_outcome(which) = "The result depends on operations with an unfamiliar outcome ({which}). Say what each word \
+        means with `--outcomes ok=WORD,failed=WORD,unknown=WORD`. If all such updates had no effect, you can pass \
+        `--errors failed` instead, and if they may have, `--errors unknown`";
+    depends_on_key(column, mapping) = "The result depends on `{column}`, which was ignored, but may be the key. If it is, \
+        pass `--columns {mapping}`. Otherwise, name the right column, or pass `--columns key=none` if there is only one key";
+    and_open_columns(reason, mapping) = "{reason}. You can settle all open columns at once with `--columns {mapping}`";
+    depends_on_time(column, mapping) = "The result depends on `{column}`, which was ignored, but may be the time. If it is, \
+        pass `--columns {mapping}`. Otherwise, name the right column, or pass `--columns start=none`";
     DEPENDS_ON_INITIAL = "The result depends on the initial value, because the first reads return 0, which no operation \
         writes. If every key starts at 0, pass `--initial 0`. If keys start without a value, pass `--initial nil`";
     depends_on_conflict(which, column) = "The result depends on operations that are recorded as successful, but have an \
         error ({which}). If the error counts, pass `--errors unknown`. If it is from an earlier attempt, pass \
         `--columns result={column}`";
-    depends_on_flag(which, column) = "The result depends on `{column}`, which was ignored, but may say that operations \
-        didn't succeed ({which}). If it is the outcome, pass `--columns result={column}`. If it isn't, pass \
-        `--columns result=none`";
+    depends_on_column(which, column, argument) = "The result depends on `{column}`, which was ignored, but may say that operations \
+        didn't succeed ({which}). If it is the outcome, pass `--columns result={argument}`. Otherwise, name the right \
+        column, or pass `--columns result=none`";
     depends_on_separator(cell, line, thousands, decimal) = "The result depends on times such as `{cell}` in line {line}, \
         which could mean {thousands} or {decimal}. Remove the thousands separators from the times, or write `{cell}0` \
         there if these are decimals";
@@ -102,7 +114,7 @@ texts! {
     // Parse errors. Each of these follows "expected".
     in_line(line, expected) = "line {line}: expected {expected}";
     in_field(line, field, expected) = "line {line}, field `{field}`: expected {expected}";
-    a_history(forms) = "a history in one of these formats: {forms}";
+    a_history(forms) = "a history in one of these formats: {forms}. If it is a table, name its columns with `--columns`";
     at_most_mb(megabytes) = "a file of at most {megabytes} MB";
     shorter_line(megabytes) = "a line of at most {megabytes} MB";
     shorter_entry(megabytes) = "an entry of at most {megabytes} MB; the entry that starts here is longer, or a closing bracket or quote is missing";
@@ -132,7 +144,8 @@ texts! {
     NUMBER_TEXT_OR_NULL = "a whole number, a string or null";
     NUMBERS_AND_TEXTS = "a list of whole numbers and non-empty strings";
     OK_VALUES = "true, false or null";
-    NULL_FOR_READ = "null for a read";
+    NULL_FOR_READ = "null for a read. If it means nothing in a read, pass `--columns found=out`, and if it is the result, \
+        `--columns found=value`";
     PAIR_FOR_CAS = "[from, to] for a cas";
     TEXT_FOR_APPEND = "a string for an append";
     NUMBER_FOR_ADD = "a whole number for an add";
@@ -147,8 +160,13 @@ texts! {
     EDN_AFTER_CALL = "a value in EDN after the name of the call";
     KEY_AND_VALUE = "[key value], as in its call";
     sorted_events(least) = "a number, {least} or more: events are sorted by it";
-    events_in_order(name, line) = "events in the order in which they happened, but `{name}` is earlier here than in line \
+    events_in_order(line) = "events in the order in which they happened, but `time` is earlier here than in line \
         {line}. Sort the events by it, or give every event a whole number as its `time`";
+    events_in_order_of(name, line) = "events in the order in which they happened, but `{name}` is earlier here than in line \
+        {line}. If it is the time, pass `--columns start={name}`. If the lines are in the right order, pass `--columns start=none`";
+    field_in_every_event(name) = "a field called `{name}` in every event, because `--columns` names it as the time";
+    field_in_every_call(name) = "a field called `{name}` in every call, because `--columns` names it as the key";
+    unit_of_fractions(name) = "a unit for `{name}`, because it has decimals. Give it as in `--columns start={name}:s`";
     another_process(process, line) = "another process, because the outcome of process {process}’s call in line {line} is unknown";
     overlapping_events(line) = "a return for this process's latest call, but this one may belong to its call in line \
         {line}. Give calls that overlap different process numbers";
@@ -205,6 +223,14 @@ texts! {
     DURATION = "Duration, instead of one of the times";
     FOUND = "Read result, if not in “Value”";
     known_columns(known, pair) = "columns such as client=NAME, where client is one of {known}; `{pair}` is not";
+    known_outcomes(pair) = "pairs such as ok=WORD in `--outcomes`, which start with ok, failed, unknown or not-found; `{pair}` is not";
+    one_outcome_for(word) = "one meaning for `{word}` in `--outcomes`, but it has two";
+    or_own_words(expected) = "{expected}. If the file has its own words for outcomes, say what each means with \
+        `--outcomes ok=WORD,failed=WORD,unknown=WORD`";
+    or_another_column(expected, name) = "{expected}. If this is the wrong column, choose another with `--columns {name}=NAME`";
+    or_no_client(expected) = "{expected}. If the operations have no clients, pass `--columns client=none`";
+    and_unrecognised(expected, mapping) = "{expected}. Others weren't recognised either, so add those of \
+        `--columns {mapping}` that the file has";
     column_called(name, all) = "a column called `{name}`; the columns are {all}";
     column_for(name, all) = "a column for the {name}; the columns are {all}. Choose one with `--columns {name}=NAME`";
     columns_for_times(name, all) = "a column for the {name}; the columns are {all}. Choose the time columns with `--columns \
@@ -232,7 +258,7 @@ texts! {
     with_zone(line) = "a date with a time zone, as in line {line}";
     without_zone(line) = "a date without a time zone, as in line {line}";
     short_row(expected, found) = "{expected} cells, as in the header, but this row has {found}. If the file was cut off, \
-        delete the row. Otherwise, add separators for its empty cells";
+        delete the row. Otherwise, end it with a line break";
     ONE_ROW = "one operation, but a quoted cell here has lines that look like other rows. Remove the stray quotes";
     CLOSING_QUOTE = "a closing quote in the last cell. If the file was cut off, delete the row";
     client_number(number) = "client {number}";
@@ -245,7 +271,7 @@ texts! {
     A_DURATION = "a duration of 0 or more, such as `12` or `12ms`";
     unit_of_times(name, column) = "a unit for `{column}`, because the durations have one. Give it as in `--columns {name}={column}:ms`";
     NOT_BEFORE_START = "a time that is not before the start";
-    TIME_IF_ANSWERED = "a time, because the operation got a response";
+    TIME_IF_ANSWERED = "a time, because the operation got a response. If its outcome means that it got none, pass `--outcomes unknown=WORD`";
     NAME_IN_EVERY_ROW = "a name or a number in every row";
     TWO_FOR_CAS = "two values for a cas, such as `3 4`";
     RESULTS = "ok, not found, failed or unknown (unless an operation certainly had no effect, its outcome is unknown)";
@@ -260,6 +286,9 @@ texts! {
     READ_RESULT = "result of a read";
     PRESENT = "present, as it is in other operations";
     VALUE_READ = "the value that was read, as it is in other reads";
+    or_found_nothing(expected, name) = "{expected}. If a read without it found nothing, pass `--columns found={name}`";
+    OUTCOME_PRESENT = "present, as it is in other operations. If operations without it succeeded, pass `--outcomes ok=`, and if \
+        their outcome is unknown, `--outcomes unknown=`";
     lists_ignored(names) = "Only one list of operations is read. These lists were ignored: {names}";
     in_own_field(path, expected) = "`{path}` to be {expected}";
     at_most_fields(count, bytes) = "at most {count} different fields, with names of at most {bytes} bytes";
@@ -301,7 +330,8 @@ texts! {
     empty_file(name) = "{name} has no operations";
     same_times(expected, other, found) = "{expected}, as in {other}, but this file has {found}. The files of \
         one history must use the same clock";
-    key_as_in(other) = "a column or field called `key`, because the operations in {other} have keys";
+    key_as_in(other) = "a column or field called `key`, because the operations in {other} have keys. If all \
+        files have the key under another name, pass `--columns key=NAME`";
     ONE_KEY_IN_ALL_FILES = "No operation names a key, so all files are taken to use the same key";
     QUOTED_NUMBERS = "A number in a table is treated as different from the same number in quotes in JSON, \
         and these files have both";
@@ -312,7 +342,8 @@ texts! {
     UNTIMED = "no times";
     shared_client(client, one, other) = "{client} is in both {one} and {other}, and is treated as one client. \
         If these are different clients, give them different names";
-    EVENTS_WITH_TIMES = "a time in every event, because only times can order the events of several files";
+    EVENTS_WITH_TIMES = "a time in every event, because only times can order the events of several files. If another \
+        field has the time, pass `--columns start=NAME`";
     EVENTS_IN_EVERY_FILE = "Jepsen's events, because another file has them, and they can't be combined with \
         other formats";
 

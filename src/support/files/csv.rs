@@ -18,6 +18,8 @@ pub struct Record<'t> {
     pub text: &'t str,
     /// Without their quotes, and without the blanks around them.
     pub cells: Vec<Cow<'t, str>>,
+    /// A record with a line end is whole, even if it leaves out its last empty cells. One without may have been cut off.
+    pub has_line_end: bool,
 }
 
 impl Record<'_> {
@@ -70,7 +72,10 @@ impl<'t> Iterator for Records<'t> {
             cells.push(self.cell());
             match self.rest.strip_prefix(self.separator) {
                 Some(rest) => self.rest = rest.trim_start_matches(|c| self.is_blank(c)),
-                None => return Some(Record { line, text: &start[..start.len() - self.rest.len()], cells }),
+                None => {
+                    let text = &start[..start.len() - self.rest.len()];
+                    return Some(Record { line, text, cells, has_line_end: !self.rest.is_empty() });
+                }
             }
         }
     }

@@ -19,7 +19,7 @@ const NOUNS: [&str; 10] =
 const UNITS: [&str; 5] = ["", "ns", "us", "ms", "s"];
 
 #[derive(Default)]
-pub(in crate::formats) struct Timestamps {
+pub(super) struct Timestamps {
     /// The index and the time of the first event, which also decides the fields.
     first: Option<(Option<u64>, Option<u64>)>,
     fields: Vec<Field>,
@@ -57,7 +57,7 @@ impl Timestamps {
             let value = others.iter().find(|(other, _)| word(other) == *name.as_str());
             let Some(time) = value.and_then(|(_, value)| clock.instant(&text(value))) else { continue };
             if let Some((_, above)) = latest.replace((time, line)).filter(|(latest, _)| time < *latest) {
-                return Err(out_of_order(name, line, above));
+                return Err(Problem { line, field: "", expected: texts::events_in_order_of(name, above) });
             }
         }
         Ok(())
@@ -68,11 +68,8 @@ impl Timestamps {
 pub(super) fn check_times(events: &[Event<'_>]) -> Result<(), Problem> {
     let timed = events.iter().filter(|event| event.time.is_some());
     let inversion = timed.clone().zip(timed.skip(1)).find(|(above, event)| event.time < above.time);
-    inversion.map_or(Ok(()), |(above, event)| Err(out_of_order("time", event.line, above.line)))
-}
-
-fn out_of_order(name: &str, line: usize, above: usize) -> Problem {
-    Problem { line, field: "", expected: texts::events_in_order(name, above) }
+    let Some((above, event)) = inversion else { return Ok(()) };
+    Err(Problem { line: event.line, field: "", expected: texts::events_in_order(above.line) })
 }
 
 fn is_timestamp(name: &str) -> bool {
@@ -82,7 +79,7 @@ fn is_timestamp(name: &str) -> bool {
         .any(|unit| UNITS.contains(&unit))
 }
 
-fn text<'v>(value: &'v Edn<'_>) -> Cow<'v, str> {
+pub(super) fn text<'v>(value: &'v Edn<'_>) -> Cow<'v, str> {
     match inner(value) {
         // A time of day gets a date, so that it can be parsed.
         Edn::Str(text) if text.find(':') == Some(2) => Cow::Owned(format!("2000-01-01 {text}")),

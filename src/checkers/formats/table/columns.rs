@@ -6,7 +6,9 @@ use super::names::{self, USUAL};
 use super::rows::Row;
 use super::survey::Extras;
 use super::times::{is_date, unit_of};
+use crate::formats::candidates::Title;
 use crate::formats::jsonl::Problem;
+use crate::formats::mapping::OutcomeWords;
 use crate::texts::files as texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,6 +51,7 @@ pub struct Columns {
     candidates: Option<Box<[Vec<usize>; USUAL.len()]>>,
     /// Whether there seem to be times in columns with unknown names. Ignoring them would silently check less.
     has_unnamed_times: bool,
+    pub(super) outcomes: OutcomeWords,
     /// Only for tables.
     pub(super) extras: Extras,
 }
@@ -109,6 +112,7 @@ impl Columns {
             mapped_phase: None,
             candidates: None,
             has_unnamed_times: false,
+            outcomes: OutcomeWords::default(),
             extras: Extras::default(),
         }
     }
@@ -200,6 +204,40 @@ impl Columns {
         self.mapped[column as usize]
     }
 
+    /// Whether no column has this meaning, although the user hasn't said so.
+    pub(super) fn lacks(&self, column: Column) -> bool {
+        !self.has(column) && !self.is_mapped(column)
+    }
+
+    pub(super) fn title(&self, place: usize) -> Title {
+        let name = &self.offered[place];
+        let is_first =
+            self.offered.iter().position(|other| other.to_lowercase() == name.to_lowercase()) == Some(place);
+        let is_plain = !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "_-.".contains(c));
+        let argument = if is_first && is_plain { name.clone() } else { format!("#{}", place + 1) };
+        Title { name: name.clone(), argument }
+    }
+
+    /// Adds to the error about a cell how to choose another column, if this one was chosen only for its name.
+    pub(super) fn or_another(&self, column: Column, expected: &str) -> String {
+        let name = USUAL[column as usize].2[0];
+        if !self.is_mapped(column) && self.unused().next().is_some() {
+            texts::or_another_column(expected, name)
+        } else {
+            expected.to_owned()
+        }
+    }
+
+    /// Like [`Self::or_another`], for an error that names its column.
+    pub(super) fn with_advice(&self, problem: Problem) -> Problem {
+        match USUAL.iter().find(|(_, _, usual)| usual[0] == problem.field) {
+            Some(&(column, ..)) => {
+                Problem { expected: self.or_another(column, &problem.expected), ..problem }
+            }
+            None => problem,
+        }
+    }
+
     /// Whether the user gave this column its meaning, so that its name suggests no other.
     pub(super) fn is_assigned(&self, place: usize) -> bool {
         self.mapped_phase == Some(Some(place))
@@ -271,9 +309,8 @@ impl Columns {
     /// than the outcome would show a failure.
     pub(super) fn notes(&self, ignored: &[usize], shows_errors: bool) -> Vec<String> {
         let noun = if self.candidates.is_some() { texts::FIELD } else { texts::COLUMN };
-        let is_assumed = |column| !self.has(column) && !self.is_mapped(column);
-        let (lacks_key, lacks_outcome) =
-            (is_assumed(Column::Key), is_assumed(Column::Result) && !shows_errors);
+        let lacks_key = self.lacks(Column::Key);
+        let lacks_outcome = self.lacks(Column::Result) && !shows_errors;
         let mut notes = Vec::from_iter(self.of_transactions().map(texts::transactions_ignored));
         if !ignored.is_empty() {
             let names = &self.names(ignored);
@@ -328,12 +365,34 @@ impl Columns {
     /// The columns, if nothing is missing.
     pub(in crate::formats) fn whole(self) -> Result<Self, Problem> {
         let Some(name) = self.missing() else { return Ok(self) };
-        self.expected(match name {
+        let mut expected = match name {
             _ if self.candidates.is_some() => self.missing_field(name),
             "start" | "end" => texts::columns_for_times(name, self.all()),
             "found" => texts::column_for_reads(self.all()),
             _ => texts::column_for(name, self.all()),
-        })
+        };
+        if name == "client" {
+            expected = texts::or_none(expected, "client=none");
+        }
+        let others = self.unrecognised_besides(name);
+        // The column that seems to have the results of reads may be the outcome instead.
+        let has_spare_column = name == "found" || self.unused().nth(1).is_some();
+        if !others.is_empty() && has_spare_column {
+            expected = texts::and_unrecognised(expected, others.join(","));
+        }
+        self.expected(expected)
+    }
+
+    /// The pairs such as `key=NAME` that may be needed too, so that the user can name all columns in one step.
+    fn unrecognised_besides(&self, missing: &str) -> Vec<String> {
+        let is_time = |name: &str| matches!(name, "start" | "end");
+        let is_open = |column, name| match column {
+            Column::Duration => false,
+            Column::Start | Column::End if is_time(missing) || self.has(Column::Duration) => false,
+            _ => name != missing && self.lacks(column),
+        };
+        let open = USUAL.iter().filter(|(column, _, usual)| is_open(*column, usual[0]));
+        open.map(|(_, _, usual)| format!("{}=NAME", usual[0])).collect()
     }
 
     fn missing_field(&self, name: &str) -> String {

@@ -73,7 +73,8 @@ impl<'t> OpenCalls<'t> {
         let caller = (name(columns.cell(&row, Column::Client)), name(row.cell(columns.extras.request)));
         match phases.of(columns, &row) {
             None => {
-                let found = texts::and_found(texts::PHASES, row.cell(Some(phases.place)));
+                let found =
+                    texts::or_own_words(texts::and_found(texts::PHASES, row.cell(Some(phases.place))));
                 expected(row.line, texts::in_own_field(&columns.offered[phases.place], found))
             }
             Some(Phase::Call) => Ok(self.call(columns, caller, row)),

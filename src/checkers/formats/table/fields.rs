@@ -20,6 +20,7 @@ use super::survey::SAMPLE_ROWS;
 use super::times::Clock;
 use super::words;
 use crate::formats::jsonl::{self, Problem};
+use crate::formats::mapping::Mapping;
 use crate::formats::spelling::snake_case;
 use crate::formats::{Format, items, json};
 use crate::texts::files as texts;
@@ -34,7 +35,7 @@ pub(in crate::formats) struct Field {
     /// The last part of the path, without punctuation and suffixes.
     pub(super) name: String,
     /// The time unit in its name, in nanoseconds.
-    pub(super) unit: Option<i128>,
+    pub(in crate::formats) unit: Option<i128>,
     parent: String,
     /// The suffix that was removed from the name, such as `id` or `time`.
     suffix: String,
@@ -135,8 +136,17 @@ impl Field {
         names::EXPECTED.contains(&&*self.name) || names::NEW.contains(&&*self.name)
     }
 
-    pub(super) fn is_request_id(&self) -> bool {
+    pub(in crate::formats) fn is_request_id(&self) -> bool {
         self.suffix == "id" && names::REQUESTS.contains(&&*self.name)
+    }
+
+    pub(in crate::formats) fn is_duration(&self) -> bool {
+        self.fits(Column::Duration)
+    }
+
+    /// Whether its name says that it is a time or a duration. Such numbers repeat by chance.
+    pub(in crate::formats) fn is_measurement(&self) -> bool {
+        self.unit.is_some() || self.is_duration()
     }
 
     /// Whether it has no column, but only says how operations ended, which is taken into account.
@@ -218,7 +228,7 @@ impl Fields {
                 for (place, value) in &values {
                     cells[*place] = Cow::Owned(cell(value).into_owned());
                 }
-                self.sample.push(Row { line, cells, is_quoted: false, damage: None });
+                self.sample.push(Row { line, cells, is_quoted: false, has_line_end: true, damage: None });
             }
             self.count(values);
             Ok(after)
@@ -323,26 +333,30 @@ impl Fields {
     }
 
     /// The meaning of each field. `mapping` overrides the usual names, as it does for a table.
-    pub(in crate::formats) fn columns(&self, mapping: &str) -> Result<Columns, Problem> {
+    pub(in crate::formats) fn columns(&self, mapping: &Mapping<'_>) -> Result<Columns, Problem> {
         let line = self.line.unwrap_or(1);
         let candidates = USUAL.map(|(column, ..)| self.candidates(column));
         let has_operations = self.all.iter().any(|field| field.names_operations);
-        if mapping.is_empty() && !has_operations && candidates[Column::Op as usize].is_empty() {
+        if mapping.columns.is_empty() && !has_operations && candidates[Column::Op as usize].is_empty() {
             let expected = texts::json_operation(Format::JsonLines.example());
             return Err(Problem { line, field: "", expected });
         }
         let paths = self.all.iter().map(|field| field.path.clone()).collect();
-        let mut columns = Columns::of_fields(paths, line, candidates, mapping)?;
+        let mut columns = Columns::of_fields(paths, line, candidates, mapping.columns)?;
+        columns.outcomes = mapping.outcomes.clone();
         let samples = self.all.iter().map(|field| field.sample.as_ref().map(cell).unwrap_or_default());
-        let samples = Row { line, cells: samples.collect(), is_quoted: false, damage: None };
+        let samples =
+            Row { line, cells: samples.collect(), is_quoted: false, has_line_end: true, damage: None };
         columns.drop_needless_duration();
         let has_intervals =
             (columns.has(Column::End) || columns.has(Column::Duration)) && !columns.has_instants();
         let sample = Sample { columns: &columns, rows: &self.sample, has_intervals };
-        if sample.phases().is_some() || sample.has_unmarked_pairs() {
+        // Without their operations, any objects may seem to pair up.
+        if columns.has(Column::Op) && (sample.phases().is_some() || sample.has_unmarked_pairs()) {
             let expected = texts::object_per_operation(Format::JepsenJson.example());
             return Err(Problem { line, field: "", expected });
         }
+        outcomes::check_read_results(&mut columns, &self.sample);
         outcomes::survey(&mut columns, &self.sample);
         columns.look_for_times(Some(&samples));
         columns.require(Column::Value, self.has_arguments);

@@ -6,7 +6,7 @@ use super::columns::{Column, Columns};
 use super::fields::Field;
 use super::outcomes::{is_error, may_say_why, recorded};
 use super::rows::Row;
-use super::words::{self, Status};
+use super::words::{self, Status, is_value};
 use super::{letters, names};
 use crate::formats::Builder;
 use crate::formats::errors::{self, Meaning};
@@ -57,18 +57,14 @@ fn may_be_label(text: &str) -> bool {
         && matches!(errors::meaning(text), Meaning::Trouble | Meaning::Unfamiliar)
 }
 
-/// Go fills the result of a failed read with zero.
-fn is_value(found: &str) -> bool {
-    found != "0" && words::is_data(found)
-}
-
 impl Hints {
     /// Only the hints about the outcome column.
     pub(super) fn of_outcomes(columns: &Columns, sample: &[Row<'_>]) -> Self {
         let mut outcomes =
             sample.iter().map(|row| columns.cell(row, Column::Result)).filter(|cell| !cell.is_empty());
         Self {
-            has_successes: outcomes.any(|cell| recorded(cell) == Some(Status::Succeeded)),
+            has_successes: outcomes
+                .any(|cell| columns.outcomes.get(cell).or_else(|| recorded(cell)) == Some(Status::Succeeded)),
             is_true_a_success: columns
                 .place(Column::Result)
                 .and_then(|place| is_true_a_success(&columns.offered[place])),
@@ -109,8 +105,6 @@ fn kind(columns: &Columns, sample: &[Row<'_>], place: usize) -> Kind {
     let cells = || sample.iter().map(|row| row.cell(Some(place))).filter(|cell| !cell.is_empty());
     let Some(first) = cells().next() else { return Kind::Other };
     let name = Field::new(&columns.offered[place]).name;
-    let has_own_meaning =
-        [&names::SWAPPED[..], &names::EXISTS, &names::FINAL, &names::TIMEOUTS].concat().contains(&&*name);
     let operation = |row: &Row<'_>| words::operation(&letters(columns.cell(row, Column::Op)));
     // A harness may fill the flag of a cas in every operation.
     let is_of_cas = names::SWAPPED.contains(&&*name)
@@ -126,7 +120,7 @@ fn kind(columns: &Columns, sample: &[Row<'_>], place: usize) -> Kind {
         && cells().all(|cell| words::bit(cell).is_some())
     {
         Kind::Outcome { is_true_a_success }
-    } else if !has_own_meaning && trues > 0 && cells().all(|cell| words::flag(cell).is_some()) {
+    } else if !names::has_own_meaning(&name) && trues > 0 && cells().all(|cell| words::flag(cell).is_some()) {
         Kind::Flags { is_true_rare: 2 * trues <= cells().count() }
     } else if cells().any(|cell| cell == "200")
         && cells().all(|cell| matches!(cell.parse(), Ok(200..=204 | 400..=429 | 500..=504_u16)))
@@ -166,10 +160,14 @@ pub(super) fn question_success<'t>(
             }
             (&Kind::Flags { is_true_rare }, _) => match words::flag(&text) {
                 Some(false) => builder.guess_about_column(Question::Flag, &text, name),
-                Some(true) if is_true_rare => builder.guess(Question::Failure, &format!("{name}: {text}")),
+                Some(true) if is_true_rare => {
+                    builder.guess_about_column(Question::Failure, &format!("{name}: {text}"), name);
+                }
                 _ => {}
             },
-            (Kind::StatusCodes, [b'4' | b'5', _, _]) => builder.guess(Question::Failure, &text),
+            (Kind::StatusCodes, [b'4' | b'5', _, _]) => {
+                builder.guess_about_column(Question::Failure, &text, name);
+            }
             // Most texts are ruled out without building a string.
             (_, [] | [_] | [_, _] | [b'0'..=b'9', ..]) => {}
             (Kind::Label(label), _) if *label == text => {}
@@ -177,7 +175,7 @@ pub(super) fn question_success<'t>(
                 if call == Call::Read && is_value(found) && may_be_label(&text) {
                     builder.note_label(&text);
                 } else {
-                    builder.guess(Question::Failure, &text);
+                    builder.guess_about_column(Question::Failure, &text, name);
                 }
             }
             _ => {}

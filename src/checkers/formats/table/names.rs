@@ -70,6 +70,11 @@ pub fn usual_columns() -> impl Iterator<Item = (&'static str, &'static [&'static
     USUAL.into_iter().map(|(_, description, names)| (description, names))
 }
 
+/// Whether a column with this name qualifies an operation in a known way, as `final` does.
+pub(super) fn has_own_meaning(name: &str) -> bool {
+    [&SWAPPED[..], &EXISTS, &FINAL, &TIMEOUTS].iter().any(|names| names.contains(&name))
+}
+
 /// The names that a sum may have inside a response.
 pub(in crate::formats) fn nested_sums() -> impl Iterator<Item = &'static str> {
     ["value"].into_iter().chain(SUMS).chain(COUNTS)

@@ -12,6 +12,7 @@ use super::durations::Durations;
 use super::fields::{Field, Fields, cell, error_text};
 use super::outcomes::{self, Recorded, Response};
 use super::times::Clock;
+use super::watched::Watched;
 use super::words::{self, Status};
 use super::{hints, letters, name, names, unnamed_client};
 use crate::formats::instants::{Interval, Timing};
@@ -29,6 +30,7 @@ pub(in crate::formats) fn add(
 ) -> Result<Timing, Problem> {
     let (mut clock, mut durations, mut intervals) = (None, None, Vec::new());
     let units = [Column::Start, Column::End].map(|column| columns.unit(column));
+    let watched = Watched::new(builder, columns);
     items::each(text, |line, rest| {
         let (object, after) = json::object(line, rest)?;
         builder.line = line;
@@ -39,7 +41,7 @@ pub(in crate::formats) fn add(
         } else {
             (0, Some(0))
         };
-        object.add(builder, interval.1.is_some())?;
+        object.add(builder, &watched, interval.1.is_some())?;
         intervals.push(interval);
         Ok(after)
     })?;
@@ -68,7 +70,10 @@ struct Object<'a> {
 
 impl Object<'_> {
     fn get(&self, column: Column) -> Option<&Json> {
-        let wanted = self.columns.place(column)?;
+        self.at(self.columns.place(column)?)
+    }
+
+    fn at(&self, wanted: usize) -> Option<&Json> {
         self.values.iter().find(|(place, _)| *place == wanted).map(|(_, value)| value)
     }
 
@@ -94,9 +99,10 @@ impl Object<'_> {
 
     /// An error that names the field as the file does.
     fn problem(&self, builder: &Builder, column: Column, expected: &str) -> Problem {
+        let expected = self.columns.or_another(column, expected);
         let expected = match self.columns.place(column) {
             Some(place) => texts::in_own_field(&self.fields[place].path, expected),
-            None => expected.to_owned(),
+            None => expected,
         };
         Problem { line: builder.line, field: "", expected }
     }
@@ -109,10 +115,17 @@ impl Object<'_> {
         if !self.columns.has(column) {
             return Ok(None);
         }
-        match self.required(builder, column)? {
-            Json::String(text) if column == Column::Key || !text.trim().is_empty() => Ok(Some(text.clone())),
-            Json::Number(number) => Ok(Some(number.to_string())),
-            _ => Err(self.problem(builder, column, texts::NUMBER_OR_NAME)),
+        let expected = match self.get(column) {
+            Some(Json::String(text)) if column == Column::Key || !text.trim().is_empty() => {
+                return Ok(Some(text.clone()));
+            }
+            Some(Json::Number(number)) => return Ok(Some(number.to_string())),
+            Some(_) => texts::NUMBER_OR_NAME,
+            None => texts::PRESENT,
+        };
+        match column {
+            Column::Client => Err(self.problem(builder, column, &texts::or_no_client(expected))),
+            _ => Err(self.problem(builder, column, expected)),
         }
     }
 
@@ -192,15 +205,20 @@ impl Object<'_> {
         let errors = self.errors();
         let mut errors: Vec<&str> = errors.iter().map(|error| &**error).collect();
         let status = match self.get(Column::Result) {
-            Some(Json::Null) => Some(Status::Unknown),
-            Some(value) if value == "" => None,
+            Some(Json::Null) => self.columns.outcomes.get("null").or(Some(Status::Unknown)),
+            Some(value) if value == "" => self.columns.outcomes.get(""),
             Some(value) => {
                 Some(outcomes::of_column(builder, self.columns, &cell(value)).ok_or_else(|| {
-                    self.problem(builder, Column::Result, &texts::and_found(texts::RESULTS, cell(value)))
+                    self.problem(
+                        builder,
+                        Column::Result,
+                        &texts::or_own_words(texts::and_found(texts::RESULTS, cell(value))),
+                    )
                 })?)
             }
             None if self.columns.has(Column::Result) && errors.is_empty() => {
-                return Err(self.problem(builder, Column::Result, texts::PRESENT));
+                let missing = || self.problem(builder, Column::Result, texts::OUTCOME_PRESENT);
+                Some(self.columns.outcomes.get("").ok_or_else(missing)?)
             }
             None => None,
         };
@@ -226,6 +244,9 @@ impl Object<'_> {
             let (field, text) = (&self.fields[*place], value.as_str()?);
             if field.is_error() && text == "(nil)" {
                 return Some(text);
+            }
+            if self.columns.place(Column::Result) == Some(*place) {
+                return None;
             }
             let only_failures = if self.columns.place(Column::Found) == Some(*place) || field.is_response() {
                 // The response to a cas may be the value that it found.
@@ -277,8 +298,9 @@ impl Object<'_> {
             |(field, _): (&Field, &Json)| field.is_inside(&self.fields[found]) && !field.is_error();
         // Go fills an unused argument with zero.
         let is_filled = |value: &Json| !matches!(&*cell(value), "" | "0");
-        self.get(Column::Found).is_none()
-            && (self.others().any(is_inside) || self.get(Column::Value).is_some_and(is_filled))
+        let may_be_value =
+            || !self.columns.is_mapped(Column::Found) && self.get(Column::Value).is_some_and(is_filled);
+        self.get(Column::Found).is_none() && (self.others().any(is_inside) || may_be_value())
     }
 
     fn outcome(&self, builder: &mut Builder, call: Call) -> Result<Outcome, Problem> {
@@ -286,7 +308,12 @@ impl Object<'_> {
             (Status::Unknown, _) => Outcome::Unknown,
             (Status::NotFound, Call::Read) => Outcome::Read(None),
             (Status::Succeeded, Call::Read) if self.has_result_elsewhere() => {
-                return Err(self.problem(builder, Column::Found, texts::VALUE_READ));
+                let found = self.columns.place(Column::Found).map(|place| self.columns.title(place));
+                let expected = match found.filter(|_| !self.columns.is_mapped(Column::Found)) {
+                    Some(found) => texts::or_found_nothing(texts::VALUE_READ, found.argument),
+                    None => texts::VALUE_READ.to_owned(),
+                };
+                return Err(self.problem(builder, Column::Found, &expected));
             }
             (Status::Succeeded, Call::Read) => {
                 let column = if self.columns.has(Column::Found) { Column::Found } else { Column::Value };
@@ -300,7 +327,7 @@ impl Object<'_> {
         })
     }
 
-    fn add(&self, builder: &mut Builder, has_ended: bool) -> Result<(), Problem> {
+    fn add(&self, builder: &mut Builder, watched: &Watched, has_ended: bool) -> Result<(), Problem> {
         let call = self.call(builder)?;
         let outcome = if has_ended { self.outcome(builder, call)? } else { Outcome::Pending };
         let has_result = || {
@@ -323,15 +350,25 @@ impl Object<'_> {
                 .into_iter()
                 .chain(others)
             {
-                builder.update_returned(call, &cell(result));
+                builder.update_returned_json(call, result);
             }
+        }
+        let cell_at = |place| self.at(place).map(cell).unwrap_or_default();
+        watched.add_row(builder, cell_at);
+        watched.add_call(builder, cell_at);
+        if has_ended {
+            watched.add_response(builder, call, outcome, cell_at);
         }
         let client =
             self.identifier(builder, Column::Client)?.map_or_else(|| unnamed_client(builder), |it| name(&it));
         let key = self.identifier(builder, Column::Key)?.unwrap_or_else(|| jepsen::ONLY_KEY.to_owned());
         let key = builder.key(Name::Text(key));
         let position = builder.observations.operations.len() as u64;
-        let operation = builder.call(client, key, call, position)?;
+        let operation = builder.call(client, key, call, position).map_err(|problem| match problem.field {
+            // Operations of several types seem to share a key if the keys are in an ignored field.
+            "f" => Problem { expected: self.columns.or_another(Column::Key, &problem.expected), ..problem },
+            _ => problem,
+        })?;
         operation.outcome = outcome;
         operation.is_final = call == Call::Read && self.named(&names::FINAL) == Some(&Json::Bool(true));
         operation.query = self.named(&names::QUERY).and_then(|query| query.as_u64()?.try_into().ok());

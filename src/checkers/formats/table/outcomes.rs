@@ -1,6 +1,9 @@
 //! Decides whether an operation succeeded, by the same rules for a table's row and a JSON object.
 
+use std::collections::BTreeSet;
+
 use super::columns::{Column, Columns};
+use super::fields::Field;
 use super::rows::Row;
 use super::words::{self, Status};
 use super::{hints, letters, names};
@@ -21,7 +24,12 @@ pub(in crate::formats) fn is_error(text: &str) -> bool {
 
 /// The status in an outcome field, which may also hold the text of an error.
 pub(super) fn recorded(text: &str) -> Option<Status> {
-    words::status(&letters(text)).or_else(|| match errors::meaning(text) {
+    let word = letters(text);
+    // A symbol such as `?` isn't an empty cell.
+    if word.is_empty() && !text.is_empty() {
+        return None;
+    }
+    words::status(&word).or_else(|| match errors::meaning(text) {
         Meaning::NoResponse => Some(Status::Unknown),
         Meaning::NotFound => Some(Status::NotFound),
         Meaning::Refusal => Some(Status::Failed),
@@ -32,6 +40,9 @@ pub(super) fn recorded(text: &str) -> Option<Status> {
 
 /// The status in the next operation's outcome column. `None` if the column doesn't seem to hold outcomes.
 pub(super) fn of_column(builder: &mut Builder, columns: &Columns, text: &str) -> Option<Status> {
+    if let Some(status) = columns.outcomes.get(text) {
+        return Some(status);
+    }
     let hints = &columns.extras.hints;
     if let Some(has_succeeded) = hints.outcome_of_flag(text) {
         return Some(if has_succeeded { Status::Succeeded } else { Status::Failed });
@@ -45,7 +56,7 @@ pub(super) fn of_column(builder: &mut Builder, columns: &Columns, text: &str) ->
             Some(Status::Unknown)
         }
         None if hints.has_successes => {
-            builder.guess(Question::Failure, text);
+            builder.guess(Question::Outcome, text);
             if !names::SUCCESSES.contains(&&*letters(text)) {
                 builder.guess(Question::NoEffect, text);
             }
@@ -153,11 +164,51 @@ pub(super) fn survey(columns: &mut Columns, sample: &[Row<'_>]) {
     columns.extras.hints = hints::Hints::of(columns, sample);
 }
 
+/// A column such as `reply` is taken for the results of reads because of its name. Takes that back if it seems to
+/// hold a harness's own words for outcomes.
+pub(super) fn check_read_results(columns: &mut Columns, sample: &[Row<'_>]) {
+    let Some(place) = columns.place(Column::Found) else { return };
+    if columns.is_mapped(Column::Found)
+        || !columns.lacks(Column::Result)
+        || !Field::new(&columns.offered[place]).is_response()
+    {
+        return;
+    }
+    let is_read = |row: &&Row<'_>| words::operation(&letters(columns.cell(row, Column::Op))) == Some("read");
+    let (reads, updates): (Vec<&Row<'_>>, Vec<&Row<'_>>) = sample.iter().partition(is_read);
+    let of_updates = |column| -> BTreeSet<&str> {
+        updates.iter().map(|row| columns.cell(row, column)).filter(|cell| !cell.is_empty()).collect()
+    };
+    let written = of_updates(Column::Value);
+    let responses = of_updates(Column::Found);
+    let mut has_own_success = false;
+    let mut is_unclear = false;
+    for read in reads {
+        let cell = columns.cell(read, Column::Found);
+        if written.contains(cell) {
+            return;
+        }
+        has_own_success |= columns.outcomes.get(cell) == Some(Status::Succeeded);
+        is_unclear |= words::is_data(cell)
+            && !words::is_number(cell)
+            && (responses.contains(cell) || written.contains(columns.cell(read, Column::Value)));
+    }
+    if has_own_success {
+        columns.set(Column::Found, None);
+        columns.set(Column::Result, Some(place));
+    } else if is_unclear {
+        columns.set(Column::Found, None);
+        columns.require(Column::Found, true);
+    }
+}
+
 /// The columns that have a text in one of these rows although it succeeded.
 fn filled_on_success(columns: &Columns, sample: &[Row<'_>]) -> Vec<usize> {
     let has_succeeded = |row: &&Row<'_>| {
         let of_phase = columns.extras.phases.as_ref().and_then(|phases| phases.status(columns, row));
-        columns.extras.hints.has_succeeded(columns.cell(row, Column::Result))
+        let result = columns.cell(row, Column::Result);
+        let mapped = columns.outcomes.get(result).map(|status| status == Status::Succeeded);
+        mapped.unwrap_or_else(|| columns.extras.hints.has_succeeded(result))
             && of_phase.is_none_or(|status| status == Status::Succeeded)
     };
     let successes: Vec<&Row<'_>> = sample.iter().filter(has_succeeded).collect();
@@ -189,6 +240,10 @@ impl Response<'_> {
         }
         if !self.is_absent && (self.has_outcome || self.text.is_empty()) {
             return Status::Succeeded;
+        }
+        if let Some(status) = builder.outcomes.get(self.text).filter(|_| !self.has_outcome && !self.is_absent)
+        {
+            return status;
         }
         let word = letters(self.text);
         let is_error = || words::mentions_error(&word) && !absent::is_not_found(&word) && !is_written(&word);

@@ -44,6 +44,9 @@ fn is_mishap(word: &str) -> bool {
 
 impl Phases {
     pub(super) fn of(&self, columns: &Columns, row: &Row<'_>) -> Option<Phase> {
+        if columns.outcomes.get(row.cell(Some(self.place))).is_some() {
+            return Some(Phase::Return);
+        }
         self.learned(columns, row).or_else(|| familiar(row.cell(Some(self.place))))
     }
 
@@ -55,6 +58,9 @@ impl Phases {
 
     /// The outcome that the word of a return gives, if any.
     pub(super) fn status(&self, columns: &Columns, row: &Row<'_>) -> Option<Status> {
+        if let Some(status) = columns.outcomes.get(row.cell(Some(self.place))) {
+            return Some(status);
+        }
         if self.learned(columns, row).is_some() {
             return None;
         }
@@ -140,7 +146,9 @@ impl Sample<'_> {
         }
         let is_outcome = self.columns.place(Column::Result) == Some(place);
         let is_flag = |word: &str| !is_outcome && words::flag(word).is_some();
+        let is_mapped = |word: &str| self.columns.outcomes.get(word).is_some();
         let may_be_call = |word: &str| match words::phase(&letters(word)) {
+            _ if is_mapped(word) => false,
             // A server logs a call when it receives it.
             Some(Phase::Return) => word == "pending" || word.starts_with("rec") || is_flag(word),
             _ => !is_mishap(&letters(word)) && (!word.is_empty() || self.has_times()),
@@ -152,6 +160,12 @@ impl Sample<'_> {
             candidates().next().filter(|&call| call == 0 && self.columns.mapped_phase.is_some())
         })?;
         let call = all.remove(call);
+        // Beside the user's word for success, another word may mean a failure.
+        let is_success = |word: &String| self.columns.outcomes.get(word) == Some(Status::Succeeded);
+        if all.iter().any(is_success) {
+            all.clear();
+        }
+        all.retain(|word| !is_mapped(word));
         // Of two unfamiliar words, either might mean a failure, so neither is learned.
         all.retain(|word| {
             let plain = letters(word);

@@ -17,6 +17,8 @@ pub(super) struct Row<'t> {
     pub(super) cells: Vec<Cow<'t, str>>,
     /// Whether the first cell is in quotes.
     pub(super) is_quoted: bool,
+    /// Only the last row of a file can lack one.
+    pub(super) has_line_end: bool,
     /// The error message, if its quotes show that it is damaged.
     pub(super) damage: Option<&'static str>,
 }
@@ -44,11 +46,11 @@ fn split(text: &str, separator: char) -> impl Iterator<Item = Row<'_>> {
     let all = records(text, separator).map(move |record| {
         let joined = record.may_join_rows(separator).then_some(texts::ONE_ROW);
         let damage = joined.or(record.ends_in_open_quote().then_some(texts::CLOSING_QUOTE));
-        let Record { line, text, mut cells } = record;
+        let Record { line, text, mut cells, has_line_end } = record;
         if !text.is_ascii() {
             cells.iter_mut().for_each(normalise);
         }
-        Row { line, cells, is_quoted: text.starts_with('"'), damage }
+        Row { line, cells, is_quoted: text.starts_with('"'), has_line_end, damage }
     });
     all.filter(|row| row.cells.iter().any(|cell| !cell.is_empty()))
 }

@@ -62,6 +62,7 @@ pub(super) fn settle(columns: &mut Columns, text: &str) {
     survey.columns.drop_needless_duration();
     survey.find_flags();
     survey.find_read_results(text);
+    outcomes::check_read_results(survey.columns, &survey.sample);
     survey.find_update_results();
     outcomes::survey(survey.columns, &survey.sample);
     survey.columns.look_for_times(survey.sample.first());
@@ -261,7 +262,7 @@ impl Survey<'_> {
                 let mut has_result = has_value;
                 for one in &mut candidates {
                     let cell = row.cell(Some(one.place));
-                    let is_data = words::is_data(cell);
+                    let is_data = words::is_data(cell) && columns.outcomes.get(cell).is_none();
                     one.has_read_data |= is_data;
                     one.has_read_code |= matches!(cell, "200" | "201" | "204");
                     one.has_written_value |= !cell.is_empty() && written.contains(cell);

@@ -54,7 +54,7 @@ impl Clock {
     }
 
     /// The error message for a text that isn't an [instant](Self::instant).
-    pub(super) fn expected(self, found: &str) -> String {
+    pub(in crate::formats) fn expected(self, found: &str) -> String {
         let expected = match self {
             Self::Dates { has_zone: true, line } if is_date(found) => texts::with_zone(line),
             Self::Dates { line, .. } if is_date(found) => texts::without_zone(line),
@@ -66,7 +66,7 @@ impl Clock {
 }
 
 /// The nanoseconds in a unit of time, by its name in lowercase.
-pub(super) fn unit_of(name: &str) -> Option<i128> {
+pub(in crate::formats) fn unit_of(name: &str) -> Option<i128> {
     match name {
         "ns" | "nanos" | "nanoseconds" => Some(1),
         // The second is the micro sign, and the third is the Greek letter, which its capital becomes.
@@ -88,7 +88,7 @@ const OFFSET: &[BorrowedFormatItem<'_>] = format_description!(
     "[offset_hour sign:mandatory][optional [[optional [:]][offset_minute]]]"
 );
 
-pub(super) fn is_date(text: &str) -> bool {
+pub(in crate::formats) fn is_date(text: &str) -> bool {
     date(text).is_some()
 }
 

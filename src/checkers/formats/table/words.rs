@@ -19,7 +19,7 @@ pub(super) fn operation(word: &str) -> Option<&'static str> {
     })
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::formats) enum Status {
     Succeeded,
     /// For a read or a delete, this is a proper response: the key has no value.
@@ -65,7 +65,7 @@ pub(super) fn phase(word: &str) -> Option<Phase> {
     }
 }
 
-pub(super) fn flag(cell: &str) -> Option<bool> {
+pub(in crate::formats) fn flag(cell: &str) -> Option<bool> {
     let is_any = |words: [&str; 2]| words.iter().any(|word| cell.eq_ignore_ascii_case(word));
     if is_any(["true", "yes"]) { Some(true) } else { is_any(["false", "no"]).then_some(false) }
 }
@@ -87,6 +87,11 @@ pub(in crate::formats) fn is_blank(cell: &str) -> bool {
 pub(super) fn is_data(cell: &str) -> bool {
     let word = letters(cell);
     status(&word).is_none() && !mentions_error(&word) && !is_blank(cell)
+}
+
+/// Whether a read's result shows that it succeeded. Go fills the result of a failed read with zero.
+pub(in crate::formats) fn is_value(found: &str) -> bool {
+    found != "0" && is_data(found)
 }
 
 /// Accepts any separators, and Redis's `(integer) 2`.

@@ -112,7 +112,10 @@ fn a_problem_names_its_line_its_field_and_what_was_expected() {
         problem(r#""return": null, "ok": null"#, r#""return": null, "ok": true"#),
         "line 7, field `ok`: expected null for an operation that never returned"
     );
-    assert_eq!(problem(r#""ok": false"#, r#""ok": 0"#), "line 5, field `ok`: expected true, false or null");
+    assert!(
+        problem(r#""ok": false"#, r#""ok": 0"#)
+            .starts_with("line 5, field `ok`: expected true, false or null")
+    );
     assert!(
         problem("\n{\"process\": 0, \"f\": \"write\"", "\n{\"process\": 0 \"f\": \"write\"")
             .starts_with("line 2: expected a JSON object; at column 15")

@@ -144,9 +144,9 @@ fn jepsens_histories_are_read_in_all_their_shapes() {
         problem(":f :cas, :value [3 4], :process 1, :time 30", ":f :txn, :value [], :process 1, :time 30"),
         "line 5: expected single operations, but found a transaction. Transactions are not supported; Elle is a checker for them"
     );
-    assert_eq!(
-        problem(":type :fail", ":type :failed"),
-        "line 6, field `:type`: expected :invoke, :ok, :fail or :info"
+    assert!(
+        problem(":type :fail", ":type :failed")
+            .starts_with("line 6, field `:type`: expected :invoke, :ok, :fail or :info")
     );
     assert!(
         problem("{:type :fail, :f :cas, :value [3 4]", "{:type :fail, :f :cas, :value [3 4")
@@ -181,9 +181,9 @@ fn porcupines_key_value_logs_are_read() {
         assert!(KV.contains(from), "{from}");
         read(Format::PorcupineKv, &KV.replacen(from, to, 1)).expect_err(to).to_string()
     };
-    assert_eq!(
-        problem(":type :ok", ":type :okay"),
-        "line 3, field `:type`: expected :invoke, :ok, :fail or :info"
+    assert!(
+        problem(":type :ok", ":type :okay")
+            .starts_with("line 3, field `:type`: expected :invoke, :ok, :fail or :info")
     );
     assert!(problem(":f :append", ":f :prepend").contains("“prepend” is none of these"));
 }

@@ -59,9 +59,8 @@ fn events_are_ordered_by_their_times_or_refused_if_another_timestamp_contradicts
         let why = refusal(&events(field, 90));
         assert!(why.starts_with("line 3") && why.contains(&field.to_lowercase()), "{why}");
     }
-    for field in ["timeout", "elapsed_time", "commit_ts"] {
-        assert_eq!(result(&events(field, 90)), "holds");
-    }
+    // A duration can't be the time, but any other number may be.
+    assert_eq!(["elapsed_time", "commit_ts"].map(|field| result(&events(field, 90))), ["holds", "unknown"]);
     assert!(refusal(&events("index 0 :date 1 :ts", 90)).contains("`ts`"));
     assert!(refusal(&events("time", 90).replace(" :time 30", "")).contains("`time`"));
 }

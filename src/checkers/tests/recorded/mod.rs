@@ -1,13 +1,16 @@
 //! Tests how recorded histories are read, written and checked.
 
+mod advice;
 mod evidence;
 mod files;
 mod final_reads;
 mod foreign;
 mod formats;
 mod harnesses;
+mod ignored_columns;
 mod misreadings;
 mod outcomes;
+mod own_words;
 mod readings;
 mod recordings;
 mod saved_files;

@@ -6,14 +6,14 @@ use crate::formats::ErrorMeaning;
 
 /// The second write has `EXTRA`, and the read returns `SEEN`.
 const TABLE: &str =
-    "client,start,end,op,value,NAME\na,1,2,put,7,USUAL\na,3,4,put,8,EXTRA\nb,5,6,get,SEEN,USUAL\n";
+    "client,start,end,op,key,value,NAME\na,1,2,put,k,7,USUAL\na,3,4,put,k,8,EXTRA\nb,5,6,get,k,SEEN,USUAL\n";
 
 fn table(name: &str, [usual, extra]: [&str; 2], seen: &str) -> String {
     TABLE.replace("NAME", name).replace("USUAL", usual).replace("EXTRA", extra).replace("SEEN", seen)
 }
 
 /// The same records as JSON with its own field names.
-fn objects(table: &str) -> String {
+pub(super) fn objects(table: &str) -> String {
     let mut rows = table.lines().map(|row| row.split(','));
     let names = rows.next().expect("a header");
     let value = |cell: &str| serde_json::from_str(cell).unwrap_or_else(|_| serde_json::Value::from(cell));
@@ -22,7 +22,7 @@ fn objects(table: &str) -> String {
 }
 
 #[track_caller]
-fn assert_both(table: &str, columns: &str, expected: &str) {
+pub(super) fn assert_both(table: &str, columns: &str, expected: &str) {
     for text in [table, &objects(table)] {
         assert_says(&mapped(text, columns), "linearizable", expected);
     }
@@ -42,11 +42,11 @@ fn an_ignored_column_of_flags_may_be_the_outcome() {
         assert_both(&text, "result=none", "broken");
     }
     assert_both(&table("dropped", ["false", "true"], "7"), "", "unknown: `dropped: true`");
-    // Only a name that suggests an outcome puts in doubt that the write was read.
-    assert_both(&table("committed", ["true", "false"], "8"), "", "unknown: result=committed");
-    assert_both(&table("cached", ["true", "false"], "8"), "", "holds");
+    for name in ["committed", "durable"] {
+        assert_both(&table(name, ["true", "false"], "8"), "", &format!("unknown: result={name}"));
+    }
     assert_both(&table("retried", ["false", "false"], "7"), "", "broken");
-    assert_both(&table("shard", ["1", "0"], "7"), "", "broken");
+    assert_both(&table("rc", ["0", "1"], "7"), "", "unknown: result=rc");
 }
 
 #[test]
@@ -55,7 +55,8 @@ fn a_label_is_not_an_error() {
         assert_both(&table("run", labels, "7"), "", "broken");
     }
     // The read shows that an operation with this label can succeed.
-    assert_both(&table("phase", ["failover"; 2], "7").replacen("7,failover", "7,warm-up", 1), "", "broken");
+    let phases = table("phase", ["failover"; 2], "7").replacen("7,failover", "7,warm-up", 1);
+    assert_both(&format!("{phases}c,2,3,get,k,7,warm-up\n"), "", "broken");
     assert_both(&table("remark", ["fine", "failover"], "7"), "", "unknown: `failover`");
 }
 

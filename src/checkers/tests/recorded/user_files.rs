@@ -180,7 +180,8 @@ fn tables_are_read_by_the_names_of_their_columns() {
     assert_eq!(
         refused(&odd),
         "line 1: expected a column for the client; the columns are `who`, `von`, `end`, `op`, `key`, `value`, `result`. \
-         Choose one with `--columns client=NAME`"
+         Choose one with `--columns client=NAME`, or use `--columns client=none` if there is none. Others weren't \
+         recognised either, so add those of `--columns start=NAME,found=NAME` that the file has"
     );
     let (_, seen) =
         open(&odd, Reading { columns: "client=who, start=von", ..Reading::default() }).expect("told");

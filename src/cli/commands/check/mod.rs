@@ -7,8 +7,8 @@ pub(crate) mod options;
 
 use std::path::Path;
 
+use netsplit_checkers::formats;
 use netsplit_checkers::formats::jsonl::BYTES_LIMIT;
-use netsplit_checkers::formats::{self, Format, Reading};
 use netsplit_checkers::recording::Recording;
 use netsplit_checkers::{Checker, Observations, Verdict, VerdictKind, find, recording};
 use serde_json::{Value, json};
@@ -27,7 +27,9 @@ pub(crate) fn check(options: &CheckOptions, read: ReadFile<'_>) -> Result<Reply,
     if options.more.is_empty() && Path::new(&options.file).is_dir() {
         return folder::check_all(options, read);
     }
-    let opened = formats::open_all(&read_all(options, read)?, reading(options));
+    let files = read_all(options, read)?;
+    let opened = options.with_reading(|reading| formats::open_all(&files, reading));
+    drop(files);
     let (_, history) = opened.map_err(|problem| format!("{problem}\n"))?;
     let history = options.settle(history);
     let source = if options.more.is_empty() { &options.file } else { "note" };
@@ -76,16 +78,8 @@ fn read_all(options: &CheckOptions, read: ReadFile<'_>) -> Result<Vec<(String, S
     Ok(files)
 }
 
-fn reading(options: &CheckOptions) -> Reading<'_> {
-    Reading {
-        format: options.format.as_deref().and_then(Format::find),
-        columns: options.columns.as_deref().unwrap_or_default(),
-        initial: options.initial.as_deref().unwrap_or_default(),
-    }
-}
-
 fn history(file: &str, text: &str, options: &CheckOptions) -> Result<Recording, String> {
-    let opened = formats::open(text, reading(options));
+    let opened = options.with_reading(|reading| formats::open(text, reading));
     opened.map(|(_, history)| options.settle(history)).map_err(|problem| format!("{file}: {problem}\n"))
 }
 

@@ -2,7 +2,7 @@
 
 use clap::builder::PossibleValuesParser;
 use netsplit_checkers::Bounds;
-use netsplit_checkers::formats::{ErrorMeaning, Format, TimeUnit};
+use netsplit_checkers::formats::{ErrorMeaning, Format, Reading, TimeUnit};
 use netsplit_checkers::recording::Recording;
 use netsplit_sim::time::Span;
 
@@ -25,7 +25,10 @@ pub(crate) struct CheckOptions {
     pub(crate) format: Option<String>,
     /// Columns or JSON fields: client=who,op=req.verb.
     #[arg(long, value_name = "COLUMNS")]
-    pub(crate) columns: Option<String>,
+    columns: Vec<String>,
+    /// The file’s own words: ok=acked,unknown=unsure.
+    #[arg(long, value_name = "WORDS")]
+    outcomes: Vec<String>,
     /// The initial value of registers.
     #[arg(long, value_name = "VALUE")]
     pub(crate) initial: Option<String>,
@@ -65,6 +68,16 @@ impl CheckOptions {
     /// Whether the history decides which models are checked.
     pub(crate) fn names_no_model(&self) -> bool {
         self.model.is_none() && self.versions.is_none() && self.within.is_none()
+    }
+
+    /// Calls `open` with the options for parsing. Each message advises an option of its own, so those that are repeated add up.
+    pub(crate) fn with_reading<T>(&self, open: impl FnOnce(Reading<'_>) -> T) -> T {
+        open(Reading {
+            format: self.format.as_deref().and_then(Format::find),
+            columns: &self.columns.join(","),
+            outcomes: &self.outcomes.join(","),
+            initial: self.initial.as_deref().unwrap_or_default(),
+        })
     }
 
     /// Applies the options that say how to read what a file leaves open.

@@ -40,6 +40,39 @@ fn the_option_that_an_open_result_names_decides_it() {
 }
 
 #[test]
+fn the_options_that_several_messages_advise_add_up() {
+    let text = "client,start,end,op,bin,value,fate\na,1,2,put,p,5,landed\na,3,4,put,q,6,landed\n\
+        a,5,6,put,p,7,adrift\nb,7,8,get,p,5,landed\n";
+    let mut words = vec!["check", "h"];
+    for (advised, more) in [
+        ("`--columns key=bin`", &["--columns", "key=bin"][..]),
+        ("`--columns result=fate`", &["--columns", "result=fate"]),
+        ("`--outcomes ok=WORD", &["--outcomes", "ok=landed", "--outcomes", "unknown=adrift"]),
+    ] {
+        let reply = with_files(&words, &[("h", text)]);
+        assert!(
+            reply.code > 1 && (reply.out.clone() + &reply.error).contains(advised),
+            "{}{}",
+            reply.out,
+            reply.error
+        );
+        words.extend(more);
+    }
+    assert_eq!(with_files(&words, &[("h", text)]).code, 0);
+}
+
+#[test]
+fn the_page_still_tries_a_key_that_the_user_has_not_chosen() {
+    use netsplit_experiments::history_check::{AmbiguousTable, Options, open};
+    let text = "who,start,end,op,bin,value\na,1,2,put,p,5\na,3,4,put,q,6\nb,5,6,get,p,5\n";
+    let mut table = AmbiguousTable::of("h", text, "").expect("the client is missing");
+    table.sought[0].place = Some(0);
+    let options = Options { columns: table.chosen_by_name().expect("it is complete"), ..Options::default() };
+    let checked = open(&[("h".to_owned(), text.to_owned())], &options).expect("a history");
+    assert!(checked.verdicts[0].sentence.contains("`--columns key=bin`"), "{:?}", checked.verdicts[0]);
+}
+
+#[test]
 fn histories_are_checked_by_exit_code() {
     assert_eq!(netsplit(&["check", "holds.jsonl"]).code, 0);
     let broken = netsplit(&["check", "broken.jsonl", "--json"]);
