@@ -14,11 +14,13 @@ pub(crate) struct Record<'t> {
     pub(crate) text: &'t str,
     pub(crate) cells: Vec<String>,
     pub(crate) may_join_rows: bool,
+    pub(crate) has_line_end: bool,
 }
 
 pub(crate) fn records(text: &str, separator: char) -> impl Iterator<Item = Record<'_>> {
     csv::records(text, separator).map(move |record| Record {
         may_join_rows: record.may_join_rows(separator),
+        has_line_end: record.has_line_end,
         line: record.line,
         text: record.text,
         cells: record.cells.into_iter().map(Cow::into_owned).collect(),

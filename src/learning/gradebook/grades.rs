@@ -186,7 +186,7 @@ impl<'a> Gradebook<'a> {
         if let Some(status) = own_row.and_then(|(table, cells)| table.unfinished(cells)) {
             row.remark(&texts::unfinished(status));
         }
-        if self.class.rows(student).any(|(table, cells)| table.is_short(cells)) {
+        if self.class.rows(student).any(|(table, cells)| table.may_be_cut_off(cells)) {
             row.remark(texts::ROW_IS_SHORT);
         }
         let names = self.names(student, marks);

@@ -85,7 +85,8 @@ fn table(sheet: &str, strings: &str, styles: &str) -> Result<String, String> {
         |node: Node<'_, '_>| named(node, "t").map(content).collect::<String>().replace("_x000D_", "");
     let strings: Vec<String> = named(parse(strings)?.root(), "si").map(string).collect();
     let is_date = date_styles(&parse(styles)?);
-    let (sheet, mut text, mut width) = (parse(sheet)?, String::new(), 0);
+    let sheet = parse(sheet)?;
+    let mut text = String::new();
     for row in named(sheet.root(), "row") {
         let (mut cells, mut length) = (Vec::new(), text.len());
         for cell in named(row, "c") {
@@ -109,10 +110,7 @@ fn table(sheet: &str, strings: &str, styles: &str) -> Result<String, String> {
             check_length(length)?;
             cells.push(value);
         }
-        // A workbook leaves out the empty cells at the end of a row, which in CSV would mean that the row was cut off.
-        width = width.max(cells.len());
-        check_length(length + width)?;
-        cells.resize(width, String::new());
+        check_length(length + cells.len())?;
         text += &csv::line(cells);
     }
     Ok(text)

@@ -27,6 +27,8 @@ pub(crate) struct Table {
     pub(crate) worksheet: Option<Worksheet>,
     /// The row “Points Possible” of Canvas's gradebook. Other tables have none.
     pub(crate) points_possible: Vec<String>,
+    /// The cells of the last row, if it has no line end.
+    unended_row: Option<Vec<String>>,
 }
 
 /// The table and its students' rows. `None` if the text has no header or no students.
@@ -43,6 +45,7 @@ pub(crate) fn read<'t>(name: &str, text: &'t str, chosen: Option<Site>) -> Optio
     if !is_sheet(name) && rows.iter().filter(|row| row.cells.len() > 1).count() * 2 < rows.len() {
         return None;
     }
+    table.unended_row = rows.last().filter(|row| !row.has_line_end).map(|row| row.cells.clone());
     table.site = recognition::site(&table, &rows, chosen);
     match table.site {
         Site::MoodleWorksheet => {
@@ -109,12 +112,20 @@ impl Table {
     fn new(mut header: Vec<String>, separator: char) -> Self {
         header.truncate(width(&header));
         let titles = header.iter().map(|title| normal(title)).collect();
-        Self { site: Site::Table, separator, header, titles, worksheet: None, points_possible: Vec::new() }
+        Self {
+            site: Site::Table,
+            separator,
+            header,
+            titles,
+            worksheet: None,
+            points_possible: Vec::new(),
+            unended_row: None,
+        }
     }
 
-    /// Whether a row lacks cells that have a title, as it does if the file was cut off.
-    pub(crate) fn is_short(&self, cells: &[String]) -> bool {
-        cells.len() < width(&self.header)
+    /// Whether a row lacks both its last cells and its line end. Other rows only leave out their empty cells.
+    pub(crate) fn may_be_cut_off(&self, cells: &[String]) -> bool {
+        cells.len() < width(&self.header) && self.unended_row.as_deref() == Some(cells)
     }
 
     /// How many kinds of identity it has a column for.

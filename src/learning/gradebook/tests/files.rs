@@ -53,11 +53,13 @@ fn an_upload_in_another_encoding_is_graded() {
 }
 
 #[test]
-fn a_short_row_gets_a_remark_and_rows_between_stray_quotes_a_warning() {
+fn a_row_that_may_be_cut_off_gets_a_remark_and_rows_between_stray_quotes_a_warning() {
     let [ana, bo] = ["Ana", "Bo"].map(|name| token(name, GOOD));
     let graded = grade(&[document("a.csv", &format!("name,answer,hours\nAna,{ana},2\nBo,{bo}"))]);
     let is_short = |row: usize| graded.rows[row].remarks.contains(crate::texts::ROW_IS_SHORT);
     assert!(!is_short(0) && is_short(1));
+    let whole = grade(&[document("a.csv", &format!("name,answer,hours\nAna,{ana}\nBo,{bo}\n"))]);
+    assert!(whole.rows.iter().all(|row| !row.remarks.contains(crate::texts::ROW_IS_SHORT)));
     let joined = format!("name,answer,hours\nAna,\"{ana},2\nBo,{bo}\",3\n");
     let problems = crate::Class::read(&[document("a.csv", &joined)]).problems;
     assert!(problems.len() == 1 && problems[0].contains("line 2"), "{problems:?}");
