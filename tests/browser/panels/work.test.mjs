@@ -280,6 +280,18 @@ test('histories of other systems are opened and judged', async () => {
   await closePage(page);
 });
 
+test('a history’s own words for outcomes are entered in the field that the error names', async () => {
+  const page = await openRoute('history', TALL);
+  const text = 'client,start,end,op,value,status\nada,1,2,write,5,landed\nada,3,4,write,6,adrift\nbo,5,6,read,5,landed\n';
+  await control(page, 'history-file').setInputFiles({ name: 'own.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
+  await page.locator('.judging .problem', { hasText: '--outcomes' }).waitFor();
+  await control(page, 'history-outcomes').fill('ok=landed,unknown=adrift');
+  await control(page, 'history-again').click();
+  await page.locator('.judging [data-verdict="linearizable"][data-state="holds"]').waitFor();
+  assertClean(page);
+  await closePage(page);
+});
+
 test('the run is written for other tools as the command line writes it', async () => {
   const page = await openLab(site.browser, site.url, STALE, TALL);
   await playUntil(page, 400);

@@ -41,6 +41,7 @@ pub(super) fn form(history: &History, handle: &Handle) -> Html {
             { text("initial", texts::INITIAL_VALUE, &now.initial, texts::NONE, |all| &mut all.initial) }
             if history.shows_options() {
                 { text("columns", texts::COLUMNS, &now.columns, texts::NOT_SET, |all| &mut all.columns) }
+                { text("outcomes", texts::OUTCOMES, &now.outcomes, texts::NOT_SET, |all| &mut all.outcomes) }
                 { list("time-unit", texts::TIME_UNIT, &now.time_unit, &units, |all| &mut all.time_unit) }
                 { list("errors", texts::ERRORS, &now.errors, &["unknown", "failed"], |all| &mut all.errors) }
                 { text("no-value", texts::NO_VALUE, &now.no_value, texts::NOT_SET, |all| &mut all.no_value) }

@@ -193,7 +193,14 @@ fn state_of<'a>(html: &'a str, model: &str) -> &'a str {
 #[test]
 fn the_option_that_a_result_names_is_offered_and_settles_it() {
     type Case = (&'static str, &'static str, &'static str, fn(&mut Options), &'static str);
-    let cases: [Case; 4] = [
+    let cases: [Case; 5] = [
+        (
+            "outcomes",
+            "client,start,end,op,value,status\na,1,2,write,5,adrift\nb,3,4,read,5,ok\n",
+            "linearizable",
+            |all| all.outcomes = "failed=adrift".to_owned(),
+            "broken",
+        ),
         (
             "errors",
             "client,start,end,op,value,status,error\na,1,2,write,5,failed,shard moved\nb,3,4,read,5,ok,\n",

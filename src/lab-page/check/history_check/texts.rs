@@ -14,6 +14,7 @@ texts! {
     STAYS_HERE = "Files that you open together are checked as one history. They never leave your computer.";
     INITIAL_VALUE = "Initial value of every key";
     COLUMNS = "Columns or fields";
+    OUTCOMES = "Words for outcomes";
     TIME_UNIT = "Unit of the times";
     ERRORS = "Outcome after an unfamiliar error";
     NO_VALUE = "Response for a missing key";
