@@ -164,6 +164,10 @@ pub struct ReplicaView {
     pub has_wall_clock_timers: bool,
     /// `None` unless one replica's log can replace another's. With sharding, each copy has its own.
     pub succession: Option<Succession>,
+    /// Whether it is an acceptor: a value that no node has learned survives only if every majority of acceptors has it.
+    pub is_acceptor: bool,
+    /// Whether it merges another replica's data with its own, instead of replacing it.
+    pub merges: bool,
     /// Whether it keeps the value with the newer timestamp, even if that was written earlier.
     pub merges_by_timestamp: bool,
     /// Whether its tombstones can expire during a run.

@@ -2,6 +2,7 @@
 
 use netsplit_checkers::Verdict;
 use netsplit_scenario::Session;
+use netsplit_scenario::format::text;
 use netsplit_scenario::metrics::lost_writes::Risk;
 use netsplit_sim::ids::NodeId;
 use netsplit_tests::scripted::{call, fault, seek, session, session_with_keys};
@@ -172,4 +173,69 @@ fn a_write_that_only_a_message_has_is_at_risk_until_it_arrives() {
     assert_eq!(result_at(&mut session, 200).name(), "unknown");
     assert_eq!(risks(&mut session), [Risk::OnNoDisk]);
     assert_eq!(result_at(&mut session, 500), Verdict::Holds);
+}
+
+#[test]
+fn a_paxos_value_is_at_risk_only_once_a_majority_lacks_it() {
+    let wipe = [call(100, "write", 1), fault(1_000, "wipe", 1), fault(1_100, "restart", 1)];
+    assert_eq!(result_at(&mut session("name = 'paxos'", 3, &wipe), 8_000), Verdict::Holds);
+
+    let cut = "at_ms = 0, action = 'cut', between = ['n1', 'n3']".to_owned();
+    let steps = [
+        &[cut],
+        &wipe[..],
+        &[heal(1_200), fault(1_200, "pause", 2), call(2_000, "write", 3), fault(3_000, "resume", 2)],
+    ]
+    .concat();
+    let mut session = session("name = 'paxos'", 3, &steps);
+    assert_eq!(result_at(&mut session, 1_500).name(), "unknown");
+    assert_eq!(risks(&mut session), [Risk::OnMinority]);
+    assert_eq!(result_at(&mut session, 6_000).name(), "broken");
+}
+
+/// One shard, on the last two of five nodes. The controller is on the first three.
+fn shard_beside_the_controller(steps: &str) -> Session {
+    let source = format!(
+        "keys = 1
+        protocol = {{ name = 'primary-backup', acks = 0, failover = 'controller' }}
+        partitioning = {{ scheme = 'directory', replicas = 2 }}
+        network = {{ base_ms = 10 }}
+        nodes = [{{ name = 'n1' }}, {{ name = 'n2' }}, {{ name = 'n3' }}, {{ name = 'n4' }}, {{ name = 'n5' }}]
+        clients = [{{ name = 'c', home = 'n4', pace = {{ kind = 'silent' }} }}]
+        script = [
+            {{ at_ms = 0, action = 'assign', key = 1, owners = ['n4', 'n5'] }},
+            {{ at_ms = 0, action = 'set-link', between = ['n4', 'n5'], base_ms = 60 }},
+            {steps}
+            {{ at_ms = 5050, action = 'write', client = 'c' }},
+        ]"
+    );
+    Session::new(text::parse(&source).expect("a valid file")).expect("a valid scenario")
+}
+
+#[test]
+fn only_a_fault_between_the_primary_and_the_controller_puts_writes_at_risk() {
+    let cut = |node| format!("{{ at_ms = 5000, action = 'cut', between = ['n4', '{node}'] }},");
+    let mut cut_off = shard_beside_the_controller(&["n1", "n2", "n3"].map(cut).concat());
+    assert_eq!(result_at(&mut cut_off, 5_080).name(), "unknown");
+    assert_eq!(risks(&mut cut_off), [Risk::MissingFrom(NodeId(4))]);
+
+    let mut without_backup = shard_beside_the_controller("{ at_ms = 5000, action = 'crash', node = 'n5' },");
+    assert_eq!(result_at(&mut without_backup, 5_080), Verdict::Holds);
+    assert_eq!(without_backup.cluster().lacks(NodeId(4)).len(), 1);
+}
+
+#[test]
+fn a_request_that_a_shards_backup_has_forwarded_is_no_copy() {
+    let source = "keys = 1
+        protocol = { name = 'primary-backup', acks = 0 }
+        partitioning = { scheme = 'range', replicas = 2 }
+        nodes = [{ name = 'n1' }, { name = 'n2' }]
+        clients = [{ name = 'c', home = 'n2', pace = { kind = 'silent' } }]
+        script = [
+            { at_ms = 1000, action = 'cut-one-way', from = 'n1', to = 'n2' },
+            { at_ms = 1010, action = 'write', client = 'c' },
+            { at_ms = 1100, action = 'wipe', node = 'n1' },
+        ]";
+    let mut session = Session::new(text::parse(source).expect("a valid file")).expect("a valid scenario");
+    assert_eq!(result_at(&mut session, 3_000).name(), "broken");
 }

@@ -14,6 +14,7 @@ use crate::prelude::*;
 impl Gossip {
     pub(super) fn show(&self, view: &mut ReplicaView) {
         view.role = if self.hot.is_empty() { "replica" } else { "infective" };
+        view.merges = true;
         view.merges_by_timestamp = self.settings.data == Data::Lww;
         for (slot, object) in self.disk.objects().filter(|(slot, _)| slot.data == self.settings.data) {
             object.view(slot.key, view);

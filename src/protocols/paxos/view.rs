@@ -20,6 +20,7 @@ impl Paxos {
         if is_only_acceptor && !self.settings.announce {
             view.stores = Stores::Votes;
         }
+        view.is_acceptor = self.me.0 < self.acceptors();
         view.summary = self.summary();
         self.disk.learned.view(view);
     }

@@ -115,7 +115,7 @@ impl Guarantees for Settings {
                 && self.required_acks() > 0 =>
             {
                 "The primary shows a write before it is acknowledged, and doesn’t confirm that it is still the primary. So a read \
-                 can return a write that a failover discards, or stale data."
+                 can be stale, or return a write that a later read doesn’t see."
             }
             (_, Failover::SplitBrain) => {
                 "Without epochs there can be two primaries (split brain), and each misses the other’s writes."

@@ -12,6 +12,7 @@ use crate::prelude::*;
 impl Quorum {
     pub(super) fn show(&self, view: &mut ReplicaView) {
         view.role = "replica";
+        view.merges = true;
         view.merges_by_timestamp = self.rules.versions == Versions::Timestamps;
         view.forgets_deletes = self.rules.tombstone_lifetime().is_some();
         for (&key, content) in self.disk.copies.as_map() {

@@ -578,8 +578,8 @@ impl Protocol for Sharded {
                 self.disk.members.iter().any(|(id, member)| holds(id) && member.keeps(written, place))
             }
             Place::Memory => {
-                self.running.contains_key(&written.op)
-                    || !self.held.is_empty()
+                // `running` doesn't count, because a request that a replica has forwarded stays there for good.
+                self.held.iter().flat_map(|(job, _)| job.requests()).any(|request| request.op == written.op)
                     || self.disk.members.values().any(|member| member.keeps(written, place))
             }
         }

@@ -57,6 +57,7 @@ impl Sharded {
                 member.view(&mut inner);
                 // The flaw then affects all of the node's timers, including those of the sharding layer.
                 view.has_wall_clock_timers |= inner.has_wall_clock_timers;
+                view.merges |= inner.merges;
                 view.merges_by_timestamp |= inner.merges_by_timestamp;
                 view.forgets_deletes |= inner.forgets_deletes;
                 let keys = map.stored_keys(&copy.shard);

@@ -165,7 +165,7 @@ impl PlayedRun {
                 measured.at_risk.update(&self.runner.cluster, &measured.frame, &measured.lost_writes);
                 let at_risk =
                     measured.at_risk.describe(measured.lost_writes.acknowledged, &self.runner.built.names);
-                apply_known_losses(&mut measured.results, lost, at_risk);
+                apply_known_losses(&mut measured.results, lost, at_risk, &measured.frame);
             } else if !measured.shown.contains(&true) {
                 scripts::skip_checks_of_empty_stores(
                     &mut measured.results,
@@ -240,12 +240,19 @@ impl PlayedRun {
 
 /// The simulator knows exactly which writes are lost or at risk, so that overrides the checker's result. But replicas may also show
 /// a wrong number that no client event proves.
-fn apply_known_losses(results: &mut CheckResults, lost: Option<Witness>, at_risk: Option<String>) {
+fn apply_known_losses(
+    results: &mut CheckResults,
+    lost: Option<Witness>,
+    at_risk: Option<String>,
+    frame: &Frame,
+) {
     let name = Promise::NoLostWrites.checker();
     let Some((_, verdict)) = results.iter_mut().find(|(checker, _)| *checker == name) else { return };
     match (lost, &verdict) {
         (Some(witness), _) => *verdict = Verdict::Broken(witness),
-        (None, Verdict::Broken(Witness { event: None, .. })) => {}
+        // An acceptor keeps values that it doesn't show.
+        (None, Verdict::Broken(Witness { event: None, .. }))
+            if !frame.nodes.iter().any(|node| node.replica.is_acceptor) => {}
         (None, _) => {
             *verdict =
                 at_risk.map_or(Verdict::Holds, |reason| Verdict::Unknown(Unknown { spent: 0, reason }));

@@ -78,6 +78,15 @@ impl Faults for Cluster {
         self.is_impaired(leader) || leader != other && (self.is_impaired(other) || is_link_impaired())
     }
 
+    fn silence(&self, leader: NodeId) -> bool {
+        // Any node can be a member of the controller. One that is down suspects no node, and starts afresh.
+        let mut running = (0..)
+            .map(NodeId)
+            .zip(&self.state.nodes)
+            .filter(|(id, node)| node.runs && !self.state.is_absent(*id));
+        self.is_impaired(leader) || running.any(|(other, _)| self.separate(leader, other))
+    }
+
     fn delay_command(&self, node: NodeId) -> bool {
         let node = &self.state.nodes[node.index()];
         node.ready.iter().chain(&node.line).any(|work| matches!(work, Work::Command { .. }))

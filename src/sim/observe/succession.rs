@@ -36,6 +36,8 @@ pub enum Successors {
 pub trait Faults {
     /// Whether a fault affects either node, or the link between them.
     fn separate(&self, leader: NodeId, other: NodeId) -> bool;
+    /// Whether a fault may keep a node's heartbeats from the controller.
+    fn silence(&self, leader: NodeId) -> bool;
     /// Whether a node has yet to execute an operator's command, for example because it is paused.
     fn delay_command(&self, node: NodeId) -> bool;
     /// Whether a fault ended, or an operator changed the cluster, within this time.
@@ -67,7 +69,11 @@ fn members(group: &[Option<Succession>]) -> impl Iterator<Item = (NodeId, &Succe
 /// Whether only a further fault or command can replace the leader.
 fn is_secure(leader: NodeId, own: &Succession, group: &[Option<Succession>], faults: &dyn Faults) -> bool {
     let is_loyal = |&(node, member): &(NodeId, &Succession)| {
-        let may_suspect = |time| faults.separate(leader, node) || faults.have_changed_within(time);
+        let is_cut_off = || match own.successors {
+            Successors::Appointed(_) => faults.silence(leader),
+            Successors::Elected { .. } | Successors::Rivals => faults.separate(leader, node),
+        };
+        let may_suspect = |time| is_cut_off() || faults.have_changed_within(time);
         !member.has_lost_leader && !own.failover_time.is_some_and(may_suspect)
     };
     let loyal: Nodes = members(group).filter(is_loyal).map(|(node, _)| node).collect();

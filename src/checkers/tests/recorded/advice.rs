@@ -166,7 +166,11 @@ impl Harness {
         let has_usual_names = random.one_in(2);
         for (role, usual) in named {
             let is_required = matches!(role, "client" | "op" | "value" | "start" | "end") && !is_jepsens;
-            let name = if is_required && has_usual_names { usual[0].to_owned() } else { usual_or_invented(random, usual) };
+            let name = if is_required && has_usual_names {
+                usual[0].to_owned()
+            } else {
+                usual_or_invented(random, usual)
+            };
             columns.push((role, name));
         }
         for last in 1..columns.len() {

@@ -21,6 +21,8 @@ pub enum Risk {
     OnNoDisk,
     /// This node lacks the write, and its data may replace that of the other replicas.
     MissingFrom(NodeId),
+    /// A majority of the acceptors lacks it, and no node has learned it.
+    OnMinority,
     /// An earlier write has a newer timestamp.
     Outdated,
     /// The write is a delete whose tombstone can expire, and this node still has the value.
@@ -49,6 +51,9 @@ impl WritesAtRisk {
         }
         if frame.nodes.iter().any(|node| node.replica.forgets_deletes) {
             self.find_deleted_values(cluster, frame);
+        }
+        if !cluster.wipes().is_empty() {
+            self.find_forgotten_votes(cluster, frame);
         }
         for op in cluster.missing_writes() {
             self.risks.insert(op, Risk::OnNoDisk);
@@ -137,6 +142,21 @@ impl WritesAtRisk {
         }
     }
 
+    fn find_forgotten_votes(&mut self, cluster: &Cluster, frame: &Frame) {
+        let acceptors = || frame.nodes.iter().filter(|node| node.replica.is_acceptor);
+        let mut lacking: OrderedMap<OpId, usize> = OrderedMap::new();
+        for op in acceptors().flat_map(|acceptor| cluster.lacks(acceptor.id)) {
+            *lacking.or_default(op) += 1;
+        }
+        for (&op, &count) in lacking.iter() {
+            let key = cluster.history().operations[op.index()].call.key();
+            let is_learned = || frame.nodes.iter().any(|node| values_of(node, key).any(|held| held.op == op));
+            if 2 * count > acceptors().count() && !is_learned() {
+                self.risks.insert(op, Risk::OnMinority);
+            }
+        }
+    }
+
     fn find_deleted_values(&mut self, cluster: &Cluster, frame: &Frame) {
         let is_delete = |operation: &&Operation| operation.call.writes() == Some(Value::TOMBSTONE);
         let mut last_deletes: OrderedMap<Key, OpId> = OrderedMap::new();
@@ -170,6 +190,7 @@ impl WritesAtRisk {
         let why = match first {
             Risk::OnNoDisk => texts::on_no_disk(them),
             Risk::MissingFrom(node) => texts::missing_from(names.node(node), them),
+            Risk::OnMinority => texts::on_minority(them),
             Risk::Outdated => texts::outdated(them),
             Risk::DeletedValueOn(node) => texts::deleted_value_on(names.node(node), them),
         };

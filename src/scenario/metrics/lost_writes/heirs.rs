@@ -21,15 +21,22 @@ pub(super) fn heirs(cluster: &Cluster, frame: &Frame) -> Vec<Heir> {
         let group: Vec<Option<Succession>> = frame.nodes.iter().map(|node| node.replica.succession).collect();
         return succession::heirs(&group, cluster).iter().map(|node| Heir { shard: None, node }).collect();
     };
+    let merges = frame.nodes.iter().any(|node| node.replica.merges);
     let mut heirs = Vec::new();
     for shard in &map.shards {
         let succession_on = |node: &NodeId| copy_of(shard, frame, *node)?.succession;
         let group: Vec<Option<Succession>> = shard.members.iter().map(succession_on).collect();
         let by_protocol = succession::heirs(&group, &InShard { cluster, shard });
+        let was_wiped = |node: NodeId| cluster.wipes().iter().any(|(wiped, _)| *wiped == node);
         for (place, &node) in (0..).map(NodeId).zip(&shard.members) {
-            let was_wiped = cluster.wipes().iter().any(|(wiped, _)| *wiped == node);
-            let spreads_loss = was_wiped && (may_move(shard, map, frame) || may_lead_again(place, &group));
-            if by_protocol.contains(place) || spreads_loss {
+            // A handover that merges its replicas' data loses a write only if another replica lacks it too.
+            let has_wiped_peer = || shard.members.iter().any(|other| *other != node && was_wiped(*other));
+            let hands_over_loss =
+                || may_move(shard, map, frame) && if merges { has_wiped_peer() } else { was_wiped(node) };
+            if by_protocol.contains(place)
+                || hands_over_loss()
+                || was_wiped(node) && may_lead_again(place, &group)
+            {
                 heirs.push(Heir { shard: Some(shard.id), node });
             }
         }
@@ -69,6 +76,10 @@ struct InShard<'a> {
 impl Faults for InShard<'_> {
     fn separate(&self, leader: NodeId, other: NodeId) -> bool {
         self.cluster.separate(self.shard.members[leader.index()], self.shard.members[other.index()])
+    }
+
+    fn silence(&self, leader: NodeId) -> bool {
+        self.cluster.silence(self.shard.members[leader.index()])
     }
 
     fn delay_command(&self, node: NodeId) -> bool {
