@@ -352,7 +352,12 @@ impl Builder {
                 let operations: Vec<OpId> =
                     doubtful.iter().flat_map(|word| word.operations.iter().copied()).collect();
                 let which = texts::starting_in(operations.len(), excerpt(&first.text), &first.place);
-                let reason = texts::depends_on_column(which, &title.name, &title.argument);
+                let as_key = format!("key={}", title.argument);
+                let reason = if self.guesses.candidates.iter().any(|candidate| candidate.mapping == as_key) {
+                    texts::depends_on_key_or_outcome(&title.name, &title.argument)
+                } else {
+                    texts::depends_on_column(which, &title.name, &title.argument)
+                };
                 self.guesses.columns.push(DoubtfulColumn { operations, reason });
             }
         }

@@ -43,6 +43,9 @@ texts! {
         `--errors failed` instead, and if they may have, `--errors unknown`";
     depends_on_key(column, mapping) = "The result depends on `{column}`, which was ignored, but may be the key. If it is, \
         pass `--columns {mapping}`. Otherwise, name the right column, or pass `--columns key=none` if there is only one key";
+    depends_on_key_or_outcome(column, argument) = "The result depends on `{column}`, which was ignored, but may be the key or \
+        the outcome. Pass `--columns key={argument}` or `--columns result={argument}`, and use `none` for a column that \
+        the file doesn't have";
     and_open_columns(reason, mapping) = "{reason}. You can settle all open columns at once with `--columns {mapping}`";
     depends_on_time(column, mapping) = "The result depends on `{column}`, which was ignored, but may be the time. If it is, \
         pass `--columns {mapping}`. Otherwise, name the right column, or pass `--columns start=none`";

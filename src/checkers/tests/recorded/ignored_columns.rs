@@ -27,6 +27,8 @@ fn an_ignored_column_whose_values_repeat_may_be_the_key() {
         }
         assert_both(&shelves(name, "rye"), "", "broken");
     }
+    let without_outcome = shelves("shelf", "jam").replace(",status", "").replace(",ok", "");
+    assert_both(&without_outcome, "", "unknown: `--columns key=shelf` or `--columns result=shelf`");
     assert_result(&shelves("\"Shelf, row\"", "jam"), "unknown: `--columns key=#5`");
 }
 
