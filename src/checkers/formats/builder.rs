@@ -7,6 +7,7 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, OpId, Value};
 use netsplit_sim::time::Time;
 
+use super::blanks::Blanks;
 use super::candidates::{Candidates, Rows};
 use super::guesses::Guesses;
 use super::instants::{Scale, Timing, Unit};
@@ -56,6 +57,8 @@ pub(crate) struct Builder {
     pub(super) unchecked: Unchecked,
     pub(super) guesses: Guesses,
     pub(super) candidates: Candidates,
+    /// The cells of successful operations in the outcome column.
+    pub(super) blank_outcomes: Blanks,
     /// What the rows of the latest table record.
     pub(super) rows: Rows,
     pub(super) outcomes: OutcomeWords,

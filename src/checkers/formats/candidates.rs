@@ -2,27 +2,36 @@
 //! Their contents decide, so that [their readings](super::guesses) are checked whatever their names are.
 //!
 //! - A key is in nearly every operation, and its values repeat. A request ID or a note doesn't fit that.
+//!   Reads rarely return [the values of other keys](shares_values), as they do under a host or a latency.
 //! - A time is a number or a date in every row.
-//! - An outcome is one of a few words, which repeat. A word means success if a read that has it returned a value.
+//! - An outcome is one of a few words that repeat, or is nearly always the same. A word means success if a read that
+//!   has it returned a value. An [empty cell](super::blanks) may be an outcome too.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hasher};
 
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::OpId;
 
 use super::Builder;
+use super::blanks::Blanks;
 use super::decimal::PARTS;
+use super::errors::{self, Meaning};
 use super::guesses::{DoubtfulColumn, Question};
 use super::spelling::letters;
 use super::table::fields::Field;
 use super::table::times::{Clock, is_date};
 use super::table::words::{self, Status};
 use super::unchecked::{excerpt, place};
-use crate::history::observation::{Call, Outcome};
+use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
 
-/// A column with more different words than this isn't the outcome.
-const MOST_WORDS: usize = 12;
+/// A column with more different words than this is the outcome only if most of its cells are the same.
+const FEW_WORDS: usize = 12;
+/// Any further words of a column are counted as one.
+const MOST_WORDS: usize = 256;
+/// A column that starts with this many dates or flags isn't the key.
+const MANY_CELLS: usize = 1_000;
 /// If this many operations of one kind all have the same word, it describes that kind, as `PUT` does.
 const MANY_OPERATIONS: usize = 10;
 
@@ -79,19 +88,46 @@ fn slot<T>(all: &mut Vec<(Title, T)>, title: &Title, evidence: T) -> usize {
 struct KeyColumn {
     /// A column of request IDs has as many values as the history has operations, so only their hashes are kept.
     hashes: Vec<u64>,
-    is_ruled_out: bool,
+    /// Whether any cell is neither a date nor a flag.
+    has_names: bool,
 }
 
 impl KeyColumn {
     fn may_be_key(mut self, operations: usize) -> bool {
         let filled = self.hashes.len();
-        if 10 * filled < 9 * operations {
+        if !self.has_names || 10 * filled < 9 * operations {
             return false;
         }
         self.hashes.put_in_order();
         self.hashes.dedup();
         (2..filled).contains(&self.hashes.len())
     }
+}
+
+/// Whether many reads return a value that was written only to other keys. The keys are then really one register.
+pub(super) fn shares_values(seen: &Observations) -> bool {
+    let (mut written, mut built) = (BTreeSet::new(), BTreeSet::new());
+    let mut is_written = vec![false; seen.values.len()];
+    for operation in &seen.operations {
+        if let Some(Some(value)) = operation.call.writes() {
+            written.insert((operation.key, value));
+            is_written[value.0 as usize] = true;
+        } else if operation.call.builds() {
+            built.insert(operation.key);
+        }
+    }
+    let (mut reads, mut foreign) = (0, 0);
+    for read in seen.operations.iter().filter(|read| !built.contains(&read.key)) {
+        // Every key may start at 0.
+        if let Outcome::Read(Some(value)) = read.outcome
+            && seen.text(Some(value)) != "0"
+        {
+            reads += 1;
+            foreign += usize::from(is_written[value.0 as usize] && !written.contains(&(read.key, value)));
+        }
+    }
+    // A single such read may be the violation that the user is looking for.
+    foreign >= 3 && 4 * foreign > reads || foreign == 2 && reads == 2
 }
 
 #[derive(Default)]
@@ -123,9 +159,11 @@ pub(super) enum Holds {
 struct OutcomeColumn {
     holds: Holds,
     words: Vec<Word>,
-    /// The [kinds](kind_of) of the operations that have an empty cell.
-    blank_kinds: u8,
-    is_ruled_out: bool,
+    /// The position of each text in `words`.
+    positions: BTreeMap<String, usize>,
+    blanks: Blanks,
+    /// Whether its texts are as varied as IDs, so that only its empty cells can mean anything.
+    has_only_ids: bool,
 }
 
 struct Word {
@@ -136,12 +174,14 @@ struct Word {
     /// The [kinds](kind_of) of the operations that have it.
     kinds: u8,
     is_success: bool,
+    /// Whether it is a familiar word or code for a failure.
+    is_failure: bool,
     /// The operations that are taken to have succeeded although they have it.
     operations: Vec<OpId>,
 }
 
 /// One bit for each kind of call, because a harness may have another word for the success of each.
-fn kind_of(call: Call) -> u8 {
+pub(super) fn kind_of(call: Call) -> u8 {
     match call {
         Call::Read => 1,
         Call::Write(Some(_)) => 2,
@@ -152,13 +192,48 @@ fn kind_of(call: Call) -> u8 {
     }
 }
 
+fn is_failure(text: &str) -> bool {
+    let word = letters(text);
+    words::status(&word).is_some_and(|status| status != Status::Succeeded)
+        || words::mentions_error(&word)
+        || matches!(text.parse(), Ok(400..600_u16))
+        || matches!(errors::meaning(text), Meaning::NoResponse | Meaning::Refusal | Meaning::LikelyRefusal)
+}
+
+impl Word {
+    fn status(&self, builder: &Builder) -> Option<Status> {
+        let usual = || Some(letters(&self.text)).filter(|word| !word.is_empty());
+        builder.outcomes.get(&self.text).or_else(|| words::status(&usual()?))
+    }
+}
+
 impl OutcomeColumn {
+    /// Whether most cells are empty or have one of two words, since reads and updates may each have their own.
+    fn has_usual_cell(&self) -> bool {
+        let mut counts: Vec<usize> = self.words.iter().take(MOST_WORDS).map(|word| word.count).collect();
+        counts.put_in_order();
+        let blanks = self.blanks.among_filled();
+        let usual = blanks + counts.iter().rev().take(2).sum::<usize>();
+        2 * usual > blanks + self.words.iter().map(|word| word.count).sum::<usize>()
+    }
+
+    /// The [kinds](kind_of) of updates for which an empty cell may say that they didn't succeed.
+    fn doubtful_blanks(&self, builder: &Builder) -> u8 {
+        let is_success = |word: &&Word| {
+            word.status(builder) == Some(Status::Succeeded)
+                && (self.holds == Holds::Anything || !builder.has_word(&word.text) && self.words.len() == 1)
+        };
+        let with_success = self.words.iter().filter(is_success).fold(0, |kinds, word| kinds | word.kinds);
+        let mostly_filled = if self.holds == Holds::Anything { self.blanks.mostly_filled() } else { 0 };
+        (with_success | mostly_filled) & !kind_of(Call::Read)
+    }
+
     /// The words that may say that an operation didn't succeed.
     fn doubtful_words(&self, builder: &Builder) -> Vec<&Word> {
-        let status = |word: &Word| {
-            let usual = || Some(letters(&word.text)).filter(|word| !word.is_empty());
-            builder.outcomes.get(&word.text).or_else(|| words::status(&usual()?))
-        };
+        if self.words.len() > FEW_WORDS && !self.has_usual_cell() {
+            return Vec::new();
+        }
+        let status = |word: &Word| word.status(builder);
         let has_codes = self.words.iter().any(|word| words::is_number(&word.text) && status(word).is_some());
         let is_result = |word: &Word| match self.holds {
             Holds::Anything => false,
@@ -166,7 +241,8 @@ impl OutcomeColumn {
             _ => builder.has_word(&word.text) || words::is_blank(&word.text),
         };
         let all: Vec<&Word> = self.words.iter().filter(|word| !is_result(word)).collect();
-        if !all.iter().any(|word| word.count > 1 || status(word).is_some()) {
+        let is_mostly_blank = self.holds == Holds::Anything && self.blanks.among_filled() >= all.len();
+        if !is_mostly_blank && !all.iter().any(|word| word.count > 1 || status(word).is_some()) {
             return Vec::new();
         }
         // Under a name such as `aborted`, true is the failure.
@@ -178,7 +254,7 @@ impl OutcomeColumn {
         let stands_out = |word: &Word| {
             let mut others = all.iter().filter(|other| other.text != word.text);
             match self.holds {
-                Holds::Anything if word.kinds & self.blank_kinds != 0 => true,
+                Holds::Anything if word.kinds & self.blanks.kinds() != 0 => true,
                 Holds::Anything if word.count < MANY_OPERATIONS => others.next().is_some(),
                 _ => others.any(|other| other.kinds & word.kinds != 0),
             }
@@ -205,20 +281,23 @@ impl Candidates {
     pub(super) fn watch_outcome(&mut self, title: &Title, holds: Holds) -> Option<usize> {
         let field = Field::new(&title.name);
         let is_other = holds == Holds::Anything && (field.is_measurement() || field.is_request_id());
-        let column = OutcomeColumn { holds, words: Vec::new(), blank_kinds: 0, is_ruled_out: false };
+        let column = OutcomeColumn {
+            holds,
+            words: Vec::new(),
+            positions: BTreeMap::new(),
+            blanks: Blanks::default(),
+            has_only_ids: false,
+        };
         (!is_other).then(|| slot(&mut self.outcomes, title, column))
     }
 
     /// Adds the cell of one operation.
     pub(super) fn add_key(&mut self, slot: usize, cell: &str) {
         let column = &mut self.keys[slot].1;
-        if column.is_ruled_out || cell.is_empty() {
+        if cell.is_empty() || !column.has_names && column.hashes.len() == MANY_CELLS {
             return;
         }
-        if column.hashes.is_empty() && (is_date(cell) || words::flag(cell).is_some()) {
-            column.is_ruled_out = true;
-            return;
-        }
+        column.has_names = column.has_names || !is_date(cell) && words::flag(cell).is_none();
         let mut hasher = DefaultHasher::new();
         hasher.write(cell.as_bytes());
         column.hashes.push(hasher.finish());
@@ -240,10 +319,6 @@ impl Candidates {
             column.rises |= time > latest;
             column.falls |= time < latest;
         }
-    }
-
-    pub(super) fn may_be_outcome(&self, slot: usize) -> bool {
-        !self.outcomes[slot].1.is_ruled_out
     }
 
     /// The columns that could be the key of a history with this many operations.
@@ -297,23 +372,34 @@ impl Builder {
         if column.holds == Holds::ReadResults && matches!(call, Call::Read | Call::Cas { .. }) {
             return;
         }
+        let operation = OpId(self.observations.operations.len() as u32);
+        let has_succeeded = matches!(outcome, Outcome::Done | Outcome::Read(_) | Outcome::Values(_));
         if cell.is_empty() {
-            column.blank_kinds |= kind_of(call);
+            column
+                .blanks
+                .add_blank(call, has_succeeded.then_some(operation), || place(&self.file, self.line));
             return;
         }
-        let position = column.words.iter().position(|word| word.text == cell).unwrap_or(column.words.len());
-        if position == MOST_WORDS {
-            column.is_ruled_out = true;
-            column.words.clear();
+        column.blanks.add_filled(call);
+        if column.has_only_ids {
             return;
         }
+        let position = column.positions.get(cell).copied().unwrap_or(column.positions.len());
         if position == column.words.len() {
+            if position < MOST_WORDS {
+                column.positions.insert(cell.to_owned(), position);
+            } else if !column.has_usual_cell() {
+                column.has_only_ids = true;
+                column.words.clear();
+                return;
+            }
             column.words.push(Word {
                 text: cell.to_owned(),
                 place: place(&self.file, self.line),
                 count: 0,
                 kinds: 0,
                 is_success: false,
+                is_failure: is_failure(cell),
                 operations: Vec::new(),
             });
         }
@@ -325,12 +411,14 @@ impl Builder {
         }
         let seen = &self.observations;
         word.is_success = match outcome {
+            // A read says nothing about the other texts that are counted with its own.
+            _ if position == MOST_WORDS => false,
             Outcome::Read(value) => words::is_value(seen.text(value)) && value.is_some(),
             Outcome::Values(id) => !seen.values_of(id).is_empty(),
             _ => false,
         };
-        if matches!(outcome, Outcome::Done | Outcome::Read(_) | Outcome::Values(_)) {
-            word.operations.push(OpId(seen.operations.len() as u32));
+        if has_succeeded {
+            word.operations.push(operation);
         }
     }
 
@@ -340,26 +428,35 @@ impl Builder {
         self.guesses.candidates = candidates.take_keys(self.observations.operations.len());
         self.guesses.candidates.extend(candidates.times_of_table(self.rows));
         self.guesses.ignored_times = candidates.first_time().map(texts::times_may_be_ignored);
+        self.question_blank_outcomes();
         for (title, column) in &candidates.outcomes {
             let doubtful = column.doubtful_words(self);
+            let blank_kinds = column.doubtful_blanks(self);
             if column.holds == Holds::ReadResults {
+                self.question_blanks(&column.blanks, blank_kinds);
                 for word in doubtful {
                     for question in [Question::Outcome, Question::NoEffect] {
                         self.guesses.add_all(question, &word.operations, &word.text, &word.place);
                     }
                 }
-            } else if let Some(first) = doubtful.first() {
-                let operations: Vec<OpId> =
-                    doubtful.iter().flat_map(|word| word.operations.iter().copied()).collect();
-                let which = texts::starting_in(operations.len(), excerpt(&first.text), &first.place);
-                let as_key = format!("key={}", title.argument);
-                let reason = if self.guesses.candidates.iter().any(|candidate| candidate.mapping == as_key) {
-                    texts::depends_on_key_or_outcome(&title.name, &title.argument)
-                } else {
-                    texts::depends_on_column(which, &title.name, &title.argument)
-                };
-                self.guesses.columns.push(DoubtfulColumn { operations, reason });
+                continue;
             }
+            let of_words = doubtful.iter().flat_map(|word| &word.operations);
+            let of_blanks = column.blanks.of(blank_kinds).flat_map(|(operations, _)| operations);
+            let operations: Vec<OpId> = of_words.chain(of_blanks).copied().collect();
+            let which = match (doubtful.first(), column.blanks.of(blank_kinds).next()) {
+                (Some(first), _) => texts::starting_in(operations.len(), excerpt(&first.text), &first.place),
+                (None, Some((_, place))) => texts::starting_blank(operations.len(), place),
+                (None, None) => continue,
+            };
+            let as_key = format!("key={}", title.argument);
+            let reason = if self.guesses.candidates.iter().any(|candidate| candidate.mapping == as_key) {
+                texts::depends_on_key_or_outcome(&title.name, &title.argument)
+            } else {
+                texts::depends_on_column(which, &title.name, &title.argument)
+            };
+            let has_failure = doubtful.iter().any(|word| word.is_failure || word.status(self).is_some());
+            self.guesses.columns.push(DoubtfulColumn { operations, reason, has_failure });
         }
         self.guesses.name_all_open_columns();
     }

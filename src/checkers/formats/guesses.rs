@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit_sim::ids::{Key, OpId, Value};
 
 use super::Builder;
-use super::candidates::{Candidate, Role, Rows};
+use super::candidates::{Candidate, Role, Rows, shares_values};
 use super::jsonl::OPERATIONS_LIMIT;
 use super::mapping::Mapping;
 use super::spelling::letters;
@@ -105,6 +105,8 @@ pub(super) struct DoubtfulColumn {
     /// The operations that it may say didn't succeed.
     pub(super) operations: Vec<OpId>,
     pub(super) reason: String,
+    /// Whether it has a familiar word or code for a failure.
+    pub(super) has_failure: bool,
 }
 
 /// The history under another choice of its times or its keys.
@@ -182,6 +184,7 @@ fn try_candidates(history: &mut Recording, columns: &str, reopen: Reopen<'_>, tr
         let Some(mut other) = reopen(&columns) else { continue };
         let has_duration = |operation: &Observation| operation.returned_at > operation.invoked_at;
         match role {
+            Role::Key if shares_values(&other.observations) => continue,
             // A result may change only if the key and the time both do.
             Role::Key => try_candidates(&mut other, &columns, reopen, tries),
             // A number that each return shares with its call is a request ID.
@@ -381,9 +384,20 @@ impl Guesses {
             .flat_map(|column| [Question::UnknownByColumn(column), Question::FailedByColumn(column)])
     }
 
-    /// Whether a violation is open to doubt because of this question. A result of `holds` always is.
+    /// Whether a violation is open to doubt because of this question.
     pub(crate) fn may_excuse(&self, question: Question) -> bool {
         question != Question::Absence || !self.is_absence_unlikely
+    }
+
+    /// Whether a result of `holds` is. If a history holds when the writes that an ignored column marks succeeded,
+    /// and only then, reads returned their values. So the column is more likely a host or a note than the outcome.
+    pub(crate) fn may_refute(&self, question: Question) -> bool {
+        match question {
+            Question::UnknownByColumn(column) | Question::FailedByColumn(column) => {
+                self.columns[column].has_failure
+            }
+            _ => true,
+        }
     }
 
     fn of(&self, question: Question) -> impl Iterator<Item = &Guess> {
@@ -418,6 +432,7 @@ impl Guesses {
         let column = first.map_or("", |first| &first.column);
         let count = self.of(question).count();
         let which = match first.and_then(|first| first.place.as_ref()) {
+            Some(place) if text.is_empty() => texts::starting_blank(count, place),
             Some(place) => texts::starting_in(count, &text, place),
             None => texts::starting_with(count, &text),
         };
@@ -429,6 +444,7 @@ impl Guesses {
             Question::Flag | Question::Rejection => texts::depends_on_column(which, column, column),
             Question::Absence => texts::depends_on_absence(which, text.replace('\'', r"'\''")),
             Question::Comment => texts::depends_on_comment(which),
+            Question::Outcome | Question::NoEffect if text.is_empty() => texts::depends_on_blank(which),
             Question::Outcome | Question::NoEffect => texts::depends_on_outcome(which),
             Question::Initial => texts::DEPENDS_ON_INITIAL.to_owned(),
             Question::UnknownByColumn(column) | Question::FailedByColumn(column) => {

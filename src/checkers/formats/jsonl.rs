@@ -355,6 +355,7 @@ impl<'t> Reader<'t> {
             (_, Some(Status::NotFound)) if call == Call::Read => Outcome::Read(None),
             (_, Some(Status::NotFound)) if call == Call::Write(None) => Outcome::Done,
             (Outcome::Unknown, Some(Status::NotFound)) => Outcome::Refused,
+            (outcome, Some(Status::Failed)) if outcome != Outcome::NotSwapped => Outcome::Refused,
             // A cas that failed with an error may never have compared anything.
             (Outcome::NotSwapped, Some(_)) if self.has_error(object) => Outcome::Refused,
             (outcome, _) => outcome,

@@ -16,6 +16,7 @@
 //! without changing whether it is linearizable, and reports what it left out.
 
 mod absent;
+mod blanks;
 mod builder;
 mod candidates;
 mod console;

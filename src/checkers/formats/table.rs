@@ -339,7 +339,11 @@ impl Table<'_> {
             return Ok(status);
         }
         if errors.is_empty() && status.is_none_or(|status| status == Status::Succeeded) {
-            return Ok(self.status_of_response(builder, call, row, returned, of_phase.is_some()));
+            let status = self.status_of_response(builder, call, row, returned, of_phase.is_some());
+            if status == Status::Succeeded && of_phase.is_none() && self.columns.has(Column::Result) {
+                builder.note_success(call, result);
+            }
+            return Ok(status);
         }
         errors
             .extend(extras.errors.iter().map(|&place| row.cell(Some(place))).filter(|cell| *cell == "(nil)"));

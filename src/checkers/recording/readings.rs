@@ -51,10 +51,11 @@ fn check_outcomes<'c>(
     for questions in readings(&history.guesses) {
         let is_lenient = questions.iter().all(|question| question.is_lenient());
         let may_excuse = questions.iter().all(|&question| history.guesses.may_excuse(question));
+        let may_refute = questions.iter().all(|&question| history.guesses.may_refute(question));
         let is_open = |(checker, verdict, _): &Checked<'_>| {
             let follows = is_lenient && is_linearizable && checkers().any(|other| other.name == checker.name);
             match verdict {
-                Verdict::Holds => !follows,
+                Verdict::Holds => may_refute && !follows,
                 Verdict::Broken(_) => may_excuse,
                 // An option that settles the result is more use than a finer clock.
                 Verdict::Unknown(_) => depends_on_ties(verdict),

@@ -29,6 +29,7 @@ texts! {
         that could hide one. Say what they mean with `--outcomes ok=WORD,failed=WORD`, or add an outcome column";
     starting_with(count, text) = "{count} in all, starting with `{text}`";
     starting_in(count, text, place) = "{count} in all, starting with `{text}` in {place}";
+    starting_blank(count, place) = "{count} in all, starting with an empty cell in {place}";
     depends_on_effect(which) = "The result depends on failed updates whose error doesn't say whether they took effect \
         ({which}). If they may have, pass `--errors unknown` or record their outcome as unknown. If they certainly \
         had no effect, pass `--errors failed` or remove the error's text";
@@ -41,6 +42,9 @@ texts! {
     depends_on_outcome(which) = "The result depends on operations with an unfamiliar outcome ({which}). Say what each word \
         means with `--outcomes ok=WORD,failed=WORD,unknown=WORD`. If all such updates had no effect, you can pass \
         `--errors failed` instead, and if they may have, `--errors unknown`";
+    depends_on_blank(which) = "The result depends on operations that have no outcome, although others are recorded as \
+        successful ({which}). Say what an empty outcome means with `--outcomes unknown=`, `--outcomes failed=` or \
+        `--outcomes ok=`";
     depends_on_key(column, mapping) = "The result depends on `{column}`, which was ignored, but may be the key. If it is, \
         pass `--columns {mapping}`. Otherwise, name the right column, or pass `--columns key=none` if there is only one key";
     depends_on_key_or_outcome(column, argument) = "The result depends on `{column}`, which was ignored, but may be the key or \

@@ -8,7 +8,7 @@ use clojure_reader::edn::Edn;
 use netsplit_sim::time::Time;
 
 use super::timestamps::{Timestamps, text};
-use super::{Event, Function, Kind, ONLY_KEY, keyword, word};
+use super::{Event, Function, Kind, ONLY_KEY, inner, keyword, word};
 use crate::formats::candidates::{Candidates, Title};
 use crate::formats::decimal::PARTS;
 use crate::formats::jsonl::Problem;
@@ -63,7 +63,29 @@ fn pairs(columns: &str) -> impl Iterator<Item = (Cow<'_, str>, Cow<'_, str>)> {
 }
 
 fn take<'a>(fields: &mut BTreeMap<Edn<'a>, Edn<'a>>, name: &str) -> Option<Edn<'a>> {
-    fields.remove(&Edn::Key(name.to_owned().into()))
+    fields.remove(&Edn::Key(name.to_owned().into())).or_else(|| find(fields, name).cloned())
+}
+
+/// The value of a field, which may be nested, as `req.path` is.
+fn find<'f, 'a>(fields: &'f BTreeMap<Edn<'a>, Edn<'a>>, path: &str) -> Option<&'f Edn<'a>> {
+    fields.iter().find_map(|(name, value)| match (path.strip_prefix(&*word(name))?, inner(value)) {
+        (_, Edn::Nil) => None,
+        ("", _) => Some(value),
+        (rest, Edn::Map(nested)) => find(nested, rest.strip_prefix('.')?),
+        _ => None,
+    })
+}
+
+/// Adds the paths by which [`find`] finds each field.
+fn add_paths(paths: &mut Vec<String>, prefix: &str, fields: &BTreeMap<Edn<'_>, Edn<'_>>) {
+    for (name, value) in fields {
+        let path = format!("{prefix}{}", word(name));
+        match inner(value) {
+            _ if paths.len() == FIELDS_LIMIT => return,
+            Edn::Map(nested) => add_paths(paths, &format!("{path}."), nested),
+            _ => paths.push(path),
+        }
+    }
 }
 
 impl OwnFields {
@@ -158,12 +180,13 @@ impl OwnFields {
         let may_have_time = self.time == Choice::Open && !self.has_time;
         let candidates = &mut self.candidates;
         let watched = self.watched.get_or_insert_with(|| {
-            let watch = |name: &Edn<'_>| {
-                let name = word(name).into_owned();
+            let watch = |name: String| {
                 let title = Title { name: name.clone(), argument: name.clone() };
                 Watched { name, key: candidates.watch_key(&title), time: candidates.watch_time(&title) }
             };
-            others.keys().take(FIELDS_LIMIT).map(watch).collect()
+            let mut paths = Vec::new();
+            add_paths(&mut paths, "", others);
+            paths.into_iter().map(watch).collect()
         });
         for field in watched {
             let key = field.key.filter(|_| may_have_key);
@@ -171,8 +194,7 @@ impl OwnFields {
             if key.is_none() && time.is_none() {
                 continue;
             }
-            let value = others.iter().find(|(name, value)| word(name) == field.name && **value != Edn::Nil);
-            let cell = value.map(|(_, value)| text(value)).unwrap_or_default();
+            let cell = find(others, &field.name).map(text).unwrap_or_default();
             if let Some(slot) = key {
                 candidates.add_key(slot, &cell);
             }

@@ -226,7 +226,11 @@ impl Object<'_> {
             return Ok(status);
         }
         if errors.is_empty() && status.is_none_or(|status| status == Status::Succeeded) {
-            return Ok(self.status_of_response(builder, call));
+            let status = self.status_of_response(builder, call);
+            if let Some(result) = self.get(Column::Result).filter(|_| status == Status::Succeeded) {
+                builder.note_success(call, &cell(result));
+            }
+            return Ok(status);
         }
         errors.extend(self.reasons(call));
         Ok(outcomes::of_failure(builder, call, status, &errors))

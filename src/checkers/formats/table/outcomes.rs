@@ -40,7 +40,8 @@ pub(super) fn recorded(text: &str) -> Option<Status> {
 
 /// The status in the next operation's outcome column. `None` if the column doesn't seem to hold outcomes.
 pub(super) fn of_column(builder: &mut Builder, columns: &Columns, text: &str) -> Option<Status> {
-    if let Some(status) = columns.outcomes.get(text) {
+    // Without the column, there are no empty cells that the user could have mapped.
+    if let Some(status) = columns.outcomes.get(text).filter(|_| columns.has(Column::Result)) {
         return Some(status);
     }
     let hints = &columns.extras.hints;
@@ -89,6 +90,13 @@ impl<'a> Recorded<'a> {
         call: Call,
         errors: &mut Vec<&str>,
     ) -> Option<Status> {
+        if let Some(status) = of_mapped_errors(builder, errors) {
+            return Some(status);
+        }
+        // An error column may have a word for “no error”, but a flag there doesn't mean what it does as an outcome.
+        errors.retain(|error| {
+            builder.outcomes.get(error) != Some(Status::Succeeded) || words::bit(error).is_some()
+        });
         match errors.iter().map(|error| errors::meaning(error)).min()? {
             Meaning::NotFound if matches!(call, Call::Read | Call::Write(None)) => Some(Status::NotFound),
             // The error may be from an earlier attempt.
@@ -108,6 +116,20 @@ impl<'a> Recorded<'a> {
     }
 }
 
+/// The status that `--outcomes` gives to one of an operation's errors, unless another says that it got no response.
+fn of_mapped_errors(builder: &Builder, texts: &[&str]) -> Option<Status> {
+    let mapped = |text: &str| {
+        let status = builder.outcomes.get(text)?;
+        (status != Status::Succeeded && !text.is_empty() && words::bit(text).is_none()).then_some(status)
+    };
+    let first = texts.iter().find_map(|text| mapped(text))?;
+    let is_open = |text: &&str| {
+        mapped(text)
+            .map_or_else(|| errors::meaning(text) == Meaning::NoResponse, |status| status == Status::Unknown)
+    };
+    Some(if texts.iter().any(is_open) { Status::Unknown } else { first })
+}
+
 /// The status of an operation that didn't succeed. `recorded` is its outcome, if the file has one, and `texts`
 /// may say why.
 pub(in crate::formats) fn of_failure(
@@ -116,6 +138,9 @@ pub(in crate::formats) fn of_failure(
     recorded: Option<Status>,
     texts: &[&str],
 ) -> Status {
+    if let Some(status) = of_mapped_errors(builder, texts) {
+        return status;
+    }
     // In a failed read, this is Redis's reply for a missing key, and not the lack of an error.
     if call == Call::Read && texts.iter().any(|text| matches!(*text, "(nil)" | "$-1")) {
         return Status::NotFound;

@@ -82,9 +82,7 @@ impl Watched {
         cell: impl Fn(usize) -> Cow<'c, str>,
     ) {
         for watch in self.outcomes.iter().chain(&self.response) {
-            if builder.candidates.may_be_outcome(watch.slot) {
-                builder.add_possible_outcome(watch.slot, &cell(watch.place), call, outcome);
-            }
+            builder.add_possible_outcome(watch.slot, &cell(watch.place), call, outcome);
         }
     }
 

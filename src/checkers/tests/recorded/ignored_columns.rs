@@ -42,7 +42,7 @@ fn request_ids_notes_and_measurements_leave_a_file_decidable() {
     for (name, cells) in [
         ("trace", ["f3a1", "9c07", "55be"]),
         ("serial", ["1", "2", "3"]),
-        ("remark", ["", "after the restart", ""]),
+        ("remark", ["", "", "after the restart"]),
         ("latency_ms", ["1", "2", "1"]),
         ("build", ["v2"; 3]),
     ] {
@@ -83,18 +83,101 @@ fn an_ignored_column_with_few_words_may_be_the_outcome() {
     for (name, words) in
         [("fate", ["landed", "bounced"]), ("reply", ["201", "502"]), ("response", ["200", "504"])]
     {
-        for seen in [4, 5] {
-            assert_result(&table(name, words, seen), &format!("unknown: `--columns result={name}`"));
-        }
+        let advice = format!("unknown: `--columns result={name}`");
+        assert_result(&table(name, words, 4), &advice);
+        assert_result(&table(name, words, 5), if name == "fate" { "holds" } else { &advice });
         assert_result(&table(name, words, 6), "broken");
     }
     assert_both(&table("response", ["200", "504"], 4), "result=response", "holds");
     assert_both(&table("fate", ["landed", "bounced"], 4), "result=none", "broken");
     // A read that returned a value shows that its word doesn't mean a failure.
     let nodes = table("node", ["n1", "n2"], 5);
-    assert_both(&nodes, "", "unknown: result=node");
+    assert_both(&table("node", ["n1", "n2"], 4), "", "unknown: result=node");
     assert_both(&format!("{nodes}b,7,8,get,k,5,n2\n"), "", "holds");
     assert_both(&format!("{nodes}b,7,8,get,k,4,n2\n"), "", "broken");
+}
+
+/// Two writes, and a read of the first.
+fn stale(name: &str, [first, second, read]: [&str; 3]) -> String {
+    format!(
+        "client,start,end,op,key,value,{name}\na,1,2,put,k,4,{first}\na,3,4,put,k,5,{second}\nb,5,6,get,k,4,{read}\n"
+    )
+}
+
+#[test]
+fn an_empty_outcome_is_unfamiliar_if_other_updates_have_a_word_for_success() {
+    for (name, cells) in [("status", ["done", "", "done"]), ("reply", ["OK", "", "4"])] {
+        let text = stale(name, cells);
+        assert_result(&text, "unknown: `--outcomes unknown=`");
+        for (outcomes, expected) in [("unknown=", "holds"), ("failed=", "holds"), ("ok=", "broken")] {
+            let (_, history) =
+                crate::formats::open(&text, Reading { outcomes, ..Reading::default() }).expect(&text);
+            assert_says(&history, "linearizable", expected);
+        }
+    }
+    let confirmed = stale("confirmed", ["true", "", "true"]);
+    assert_both(&confirmed, "", "unknown: `--columns result=confirmed`");
+    assert_says(&mapped(&confirmed, "result=confirmed"), "linearizable", "unknown: an empty cell in line 3");
+    let stamped = stale("synced", ["17", "", ""]) + "a,7,8,put,k,6,23\n";
+    assert_both(&stamped, "", "unknown: `--columns result=synced`");
+    for (name, cells) in [("status", ["", "", "done"]), ("reply", ["", "", "4"]), ("error", [""; 3])] {
+        assert_result(&stale(name, cells), "broken");
+    }
+}
+
+#[test]
+fn a_usual_cell_with_any_number_of_rare_texts_may_be_the_outcome() {
+    assert_both(&stale("snag", ["", "out of inodes", ""]), "", "unknown: `--columns result=snag`");
+    for (usual, count) in [("landed", 20), ("", 20), ("landed", 400)] {
+        let rows = |at| {
+            format!("c,1,2,put,m,{at},{usual}\nd,1,2,put,n,{at},{usual}\ne,1,2,put,o,{at},stuck at {at}\n")
+        };
+        let others: String = (0..count).map(rows).collect();
+        let text = stale("snag", [usual, "adrift", usual]).replacen('\n', &format!("\n{others}"), 1);
+        assert_result(&text, "unknown: `--columns result=snag`");
+    }
+}
+
+#[test]
+fn only_a_familiar_failure_in_an_ignored_column_leaves_a_history_that_holds_open() {
+    let fresh = |cells| stale("via", cells).replace("get,k,4", "get,k,5");
+    for cells in [["east", "west", "cache"], ["east", "west", "east"], ["", "second try", ""]] {
+        assert_both(&fresh(cells), "", "holds");
+    }
+    for failure in ["denied", "507"] {
+        assert_both(&fresh(["east", failure, "east"]), "", "unknown: `--columns result=via`");
+    }
+}
+
+#[test]
+fn a_column_is_not_the_key_if_reads_often_return_what_was_written_under_its_other_values() {
+    let table = |foreign: u32, all: u32| {
+        let rows = |at| {
+            let zone = if at <= foreign { "south" } else { "north" };
+            format!("a,{at}0,{at}1,put,{at},ok,north\nb,{at}2,{at}3,get,{at},ok,{zone}\n")
+        };
+        format!("client,start,end,op,value,status,zone\n{}", (1..=all).map(rows).collect::<String>())
+    };
+    for (foreign, all) in [(2, 2), (3, 11)] {
+        assert_both(&table(foreign, all), "", "holds");
+    }
+    for (foreign, all) in [(1, 2), (2, 3), (3, 12)] {
+        assert_both(&table(foreign, all), "", "unknown: `--columns key=zone`");
+    }
+}
+
+#[test]
+fn one_key_may_look_like_a_flag() {
+    assert_both(&shelves("word", "jam").replace("top", "yes"), "", "unknown: `--columns key=word`");
+}
+
+#[test]
+fn the_key_of_events_may_be_nested() {
+    let text = edn("0 invoke write 1; 0 ok write 1", ", :to {:doc {:Slug \"a\"}}")
+        + &edn("0 invoke write 2; 0 ok write 2", ", :to {:doc {:Slug \"b\"}}")
+        + &edn("1 invoke read nil; 1 ok read 1", ", :to {:doc {:Slug \"a\"}}");
+    assert_result(&text, "unknown: `--columns key=to.doc.slug`");
+    assert_says(&mapped(&text, "key=to.doc.Slug"), "linearizable", "holds");
 }
 
 #[test]

@@ -73,6 +73,20 @@ fn a_mapped_word_overrides_its_usual_meaning_and_the_others_stay_open() {
 }
 
 #[test]
+fn the_text_of_an_error_can_be_mapped() {
+    let table = "client,start,end,op,value,ok,error\na,1,2,put,8,false,Q42\nb,3,4,get,8,true,\n";
+    let lines = r#"{"process":0,"f":"write","key":"k","value":8,"call":1,"return":2,"ok":false,"error":"Q42"}
+        {"process":1,"f":"read","key":"k","out":8,"call":3,"return":4,"ok":true}"#;
+    for text in [table, &objects(table), lines] {
+        for (outcomes, expected) in
+            [("", "unknown: `Q42`"), ("unknown=Q42", "holds"), ("failed=Q42", "broken")]
+        {
+            assert_says(&read(text, "", outcomes).expect(text), "linearizable", expected);
+        }
+    }
+}
+
+#[test]
 fn a_field_called_result_may_have_own_words_rather_than_values() {
     let text =
         objects(&layouts()[0].replace("status", "result").replace("ODD", "adrift").replace("SEEN", "7"));
