@@ -455,7 +455,11 @@ impl Builder {
             } else {
                 texts::depends_on_column(which, &title.name, &title.argument)
             };
-            let has_failure = doubtful.iter().any(|word| word.is_failure || word.status(self).is_some());
+            // A note is empty for most operations, and a host that serves only reads has no updates.
+            let has_word_for_success =
+                column.words.iter().any(|word| word.is_success && !word.kinds.is_power_of_two());
+            let has_failure = has_word_for_success
+                || doubtful.iter().any(|word| word.is_failure || word.status(self).is_some());
             self.guesses.columns.push(DoubtfulColumn { operations, reason, has_failure });
         }
         self.guesses.name_all_open_columns();

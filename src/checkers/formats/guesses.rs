@@ -105,7 +105,7 @@ pub(super) struct DoubtfulColumn {
     /// The operations that it may say didn't succeed.
     pub(super) operations: Vec<OpId>,
     pub(super) reason: String,
-    /// Whether it has a familiar word or code for a failure.
+    /// Whether it has a familiar word or code for a failure, or another word that both reads and updates have.
     pub(super) has_failure: bool,
 }
 

@@ -85,14 +85,14 @@ fn an_ignored_column_with_few_words_may_be_the_outcome() {
     {
         let advice = format!("unknown: `--columns result={name}`");
         assert_result(&table(name, words, 4), &advice);
-        assert_result(&table(name, words, 5), if name == "fate" { "holds" } else { &advice });
+        assert_result(&table(name, words, 5), &advice);
         assert_result(&table(name, words, 6), "broken");
     }
     assert_both(&table("response", ["200", "504"], 4), "result=response", "holds");
     assert_both(&table("fate", ["landed", "bounced"], 4), "result=none", "broken");
     // A read that returned a value shows that its word doesn't mean a failure.
     let nodes = table("node", ["n1", "n2"], 5);
-    assert_both(&table("node", ["n1", "n2"], 4), "", "unknown: result=node");
+    assert_both(&nodes, "", "unknown: result=node");
     assert_both(&format!("{nodes}b,7,8,get,k,5,n2\n"), "", "holds");
     assert_both(&format!("{nodes}b,7,8,get,k,4,n2\n"), "", "broken");
 }
@@ -139,13 +139,13 @@ fn a_usual_cell_with_any_number_of_rare_texts_may_be_the_outcome() {
 }
 
 #[test]
-fn only_a_familiar_failure_in_an_ignored_column_leaves_a_history_that_holds_open() {
+fn hosts_and_notes_leave_a_history_that_holds_decidable() {
     let fresh = |cells| stale("via", cells).replace("get,k,4", "get,k,5");
-    for cells in [["east", "west", "cache"], ["east", "west", "east"], ["", "second try", ""]] {
+    for cells in [["east", "west", "cache"], ["", "second try", ""]] {
         assert_both(&fresh(cells), "", "holds");
     }
     for failure in ["denied", "507"] {
-        assert_both(&fresh(["east", failure, "east"]), "", "unknown: `--columns result=via`");
+        assert_both(&fresh(["", failure, ""]), "", "unknown: `--columns result=via`");
     }
 }
 
