@@ -166,6 +166,8 @@ pub struct ReplicaView {
     pub succession: Option<Succession>,
     /// Whether it is an acceptor: a value that no node has learned survives only if every majority of acceptors has it.
     pub is_acceptor: bool,
+    /// The writes that it has stored, but holds back until earlier ones arrive.
+    pub held_back: Vec<OpId>,
     /// Whether it merges another replica's data with its own, instead of replacing it.
     pub merges: bool,
     /// Whether it keeps the value with the newer timestamp, even if that was written earlier.

@@ -239,3 +239,18 @@ fn a_request_that_a_shards_backup_has_forwarded_is_no_copy() {
     let mut session = Session::new(text::parse(source).expect("a valid file")).expect("a valid scenario");
     assert_eq!(result_at(&mut session, 3_000).name(), "broken");
 }
+
+#[test]
+fn a_broadcast_that_is_only_held_back_is_at_risk_once_its_sender_is_wiped() {
+    let steps = [
+        partition(0, "[['n1'], ['n2']]"),
+        call(100, "write", 1),
+        heal(200),
+        call(300, "write", 1),
+        fault(500, "wipe", 1),
+    ];
+    let mut session = session("name = 'broadcast', delivery = 'fifo', retransmit = 'off'", 2, &steps);
+    assert_eq!(result_at(&mut session, 400), Verdict::Holds);
+    seek(&mut session, 600);
+    assert_eq!(risks(&mut session), [Risk::Undelivered]);
+}

@@ -16,6 +16,7 @@ impl Broadcast {
         view.role = if view.leads { "sequencer" } else { "replica" };
         view.summary = self.summary();
         view.has_own_values = self.settings.apply == Apply::Transfer;
+        view.held_back.extend(self.disk.held().map(|held| held.request.op));
         self.view_keys(view);
     }
 

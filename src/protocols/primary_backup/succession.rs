@@ -15,7 +15,11 @@ impl PrimaryBackup {
         let voters = Nodes::first(self.nodes.into());
         let is_unclean = self.settings.unclean_election && self.settings.fails_over();
         let successors = match (self.settings.is_supervised(), self.settings.in_sync && !is_unclean) {
-            (true, true) => Successors::Appointed(self.membership.members.iter().copied().collect()),
+            (true, true) => {
+                // The controller also adopts a primary that was promoted by force, even if that has lost its disk since.
+                let members: Nodes = self.membership.members.iter().copied().collect();
+                Successors::Appointed(members.with(self.newest_epoch().node))
+            }
             (true, false) => Successors::Appointed(voters),
             (false, _) => Successors::Elected { voters, log: self.rank() },
         };

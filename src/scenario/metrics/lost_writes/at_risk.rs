@@ -23,6 +23,8 @@ pub enum Risk {
     MissingFrom(NodeId),
     /// A majority of the acceptors lacks it, and no node has learned it.
     OnMinority,
+    /// No node has delivered it, and a wiped sender can give its number to another message.
+    Undelivered,
     /// An earlier write has a newer timestamp.
     Outdated,
     /// The write is a delete whose tombstone can expire, and this node still has the value.
@@ -54,6 +56,7 @@ impl WritesAtRisk {
         }
         if !cluster.wipes().is_empty() {
             self.find_forgotten_votes(cluster, frame);
+            self.find_undelivered(cluster, frame);
         }
         for op in cluster.missing_writes() {
             self.risks.insert(op, Risk::OnNoDisk);
@@ -157,6 +160,21 @@ impl WritesAtRisk {
         }
     }
 
+    fn find_undelivered(&mut self, cluster: &Cluster, frame: &Frame) {
+        let held_back = frame.nodes.iter().flat_map(|node| &node.replica.held_back);
+        let is_write = |op: &&OpId| cluster.history().operations.get(op.index()).is_some_and(is_acknowledged);
+        let held_back: OrderedSet<OpId> = held_back.filter(is_write).copied().collect();
+        let mut undelivered: Vec<OpId> = held_back.iter().copied().collect();
+        for node in &frame.nodes {
+            let own = node.replica.held_back.iter().copied().collect::<OrderedSet<OpId>>();
+            let lacking: OrderedSet<OpId> = cluster.lacks_among(node.id, &undelivered).into_iter().collect();
+            undelivered.retain(|op| own.contains(op) || lacking.contains(op));
+        }
+        for op in undelivered {
+            self.risks.insert(op, Risk::Undelivered);
+        }
+    }
+
     fn find_deleted_values(&mut self, cluster: &Cluster, frame: &Frame) {
         let is_delete = |operation: &&Operation| operation.call.writes() == Some(Value::TOMBSTONE);
         let mut last_deletes: OrderedMap<Key, OpId> = OrderedMap::new();
@@ -191,6 +209,7 @@ impl WritesAtRisk {
             Risk::OnNoDisk => texts::on_no_disk(them),
             Risk::MissingFrom(node) => texts::missing_from(names.node(node), them),
             Risk::OnMinority => texts::on_minority(them),
+            Risk::Undelivered => texts::undelivered(them),
             Risk::Outdated => texts::outdated(them),
             Risk::DeletedValueOn(node) => texts::deleted_value_on(names.node(node), them),
         };

@@ -30,6 +30,7 @@ texts! {
     on_no_disk(them) = "no disk has {them}, and only a message in flight or a node’s memory can restore the data";
     missing_from(node, them) = "{node} lacks {them}, and its data may replace that of the other replicas";
     on_minority(them) = "a majority of the acceptors lacks {them}, and can choose another value";
+    undelivered(them) = "no node has delivered {them}, and a wiped node can use the same sequence numbers again";
     outdated(them) = "an older value has a newer timestamp, and would replace {them}";
     deleted_value_on(node, them) = "{node} has missed {them}, and can bring deleted data back once the tombstone expires";
 }
