@@ -59,7 +59,7 @@ pub(crate) struct Builder {
     pub(super) candidates: Candidates,
     /// The cells of successful operations in the outcome column.
     pub(super) blank_outcomes: Blanks,
-    /// What the rows of the latest table record.
+    /// The kind of rows in the latest table.
     pub(super) rows: Rows,
     pub(super) outcomes: OutcomeWords,
     /// The notes that every result repeats, because it may depend on them.

@@ -41,7 +41,7 @@ pub(super) enum Role {
     Time(Rows),
 }
 
-/// What one row or object of a file records.
+/// The kind of record in one row or object of a file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Rows {
     #[default]
@@ -146,7 +146,7 @@ impl TimeColumn {
     }
 }
 
-/// What an ignored column may say about an operation's outcome.
+/// The possible meaning of an ignored column for the outcome.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Holds {
     Anything,

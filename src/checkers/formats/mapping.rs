@@ -1,4 +1,4 @@
-//! What the user says about a file's own names: which column has which meaning, and which word says which outcome.
+//! The meanings that the user gives to names in a file: which column has which meaning, and which word says which outcome.
 
 use super::Reading;
 use super::spelling::letters;

@@ -22,7 +22,7 @@ use crate::texts::files as texts;
 /// The columns that `--columns` may name for events. An event has one time, so `end` adds nothing to `start`.
 const COLUMNS: [&str; 3] = ["key", "start", "end"];
 
-/// What the user said about the key or the time.
+/// The choice of the user for the key or the time.
 #[derive(Default, PartialEq, Eq)]
 enum Choice {
     #[default]

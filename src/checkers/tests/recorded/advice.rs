@@ -23,7 +23,7 @@ struct Operation {
     end: u64,
     key: u64,
     is_write: bool,
-    /// What it wrote, or what it returned.
+    /// The value that it wrote or returned.
     value: Option<u64>,
     outcome: End,
 }
