@@ -1,8 +1,8 @@
 //! Links, assignments and tokens that people have stored must open with all their contents, and tokens must keep their grades.
 //!
-//! The fixtures in this folder were written by commit 384ee8ec. Never regenerate them. `addresses.txt` and `local_storage.tsv`
-//! are tested in `src/lab/shell/tests/returning/stored_formats.rs`, and the latter also in the browser tests that import
-//! `support/stored.mjs`.
+//! The fixtures in this folder were written by commit 384ee8ec, and `shared_browser.*` by c44e4007. Never regenerate them.
+//! `addresses.txt` and `local_storage.tsv` are tested in `src/lab/shell/tests/returning/stored_formats.rs`. The browser tests that
+//! import `support/stored.mjs` test the latter too, and `shared_browser.*`.
 
 mod assignments;
 mod links;
