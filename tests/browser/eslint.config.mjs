@@ -29,7 +29,7 @@ export default [
     },
   },
   // The build joins these, so they share their top-level names.
-  { files: ['static/scripts/{site,progress,engine}/*.js'], languageOptions: { sourceType: 'script' } },
+  { files: ['static/scripts/{site,students,progress,engine}/*.js'], languageOptions: { sourceType: 'script' } },
   {
     // Old browsers have to understand them, so that they can say that they are too old.
     files: ['static/scripts/*.js'],

@@ -36,15 +36,16 @@ declare var netsplitDownloads: {
 interface Window { startModule?(options: { module_or_path: URL }): Promise<unknown> }
 declare function runTests(job: string): void;
 
-// Shared by the scripts in static/scripts/progress/.
+// Shared by the scripts in static/scripts/students/ and progress/.
+type WorkKind = 'drafts' | 'explanations';
+/** The texts are by the exercise's id. */
+interface StudentWork extends Record<WorkKind, Map<string, string>> { name: string }
 interface Prediction { answer: string; isRight: boolean; rightAnswer?: string }
 interface Progress {
   played: Set<string>;
   predictions: Map<string, Prediction>;
   practice: Map<string, string>;
-  drafts: Map<string, string>;
-  /** By storage key: the name and the explanations for submitted exercises. */
-  submissions: Map<string, string>;
+  students: StudentWork[];
   slides: string[];
   /** Attempts, drafts of assignments and changed runs. */
   unfinished: string[];

@@ -1,6 +1,7 @@
 //! The page's state, and the routing of its events to the workbench, the worker, the editor and storage.
 
 use gloo::events::{EventListener, EventListenerOptions};
+use netsplit_browser::warn_unless_saved;
 use netsplit_diagram::edit::Choice;
 use netsplit_diagram_page::Input;
 use netsplit_exercises::{address, catalogue};
@@ -14,10 +15,19 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::editor::Editor;
+use crate::student::{Kind, Student};
 use crate::worker::Tester;
 use crate::{browser, code, results, saving, texts};
 
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct Props {
+    /// It never changes, because another student gets another app.
+    pub(crate) student: Student,
+    pub(crate) on_student: Callback<Student>,
+}
+
 pub(crate) struct App {
+    pub(crate) student: Student,
     pub(crate) bench: Workbench,
     pub(crate) link: Scope<Self>,
     pub(crate) notice: Option<Notice>,
@@ -39,7 +49,7 @@ pub(crate) struct App {
     reveals_line: bool,
     /// The element that gets the focus after the next render.
     focus: Option<&'static str>,
-    _listeners: [EventListener; 4],
+    _listeners: [EventListener; 3],
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -64,6 +74,8 @@ pub(crate) enum Message {
     CursorMoved(u32),
     /// Changes the editor's whole text.
     Replace(fn(&mut Draft)),
+    /// Copies the work without a name to the student.
+    UseUnnamed,
     RunTests,
     SearchMore,
     Choose(usize),
@@ -85,12 +97,13 @@ pub(crate) enum Message {
 
 impl Component for App {
     type Message = Message;
-    type Properties = ();
+    type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
         let id = browser::attribute(browser::ROOT, "data-exercise");
         let exercise = catalogue::find(&id).expect("the page and the program come from the same build");
-        let (draft, problem) = saving::open(&exercise);
+        let student = ctx.props().student.clone();
+        let (draft, problem) = saving::open(&student, &exercise);
         if draft.own().is_some() || draft.is_shared() || browser::is_stacked() {
             browser::close_task_details();
         }
@@ -106,13 +119,10 @@ impl Component for App {
                     run.emit(());
                 }
             });
-        // A browser doesn't reload a page for another fragment.
-        let new_link = EventListener::new(&browser::window(), "hashchange", |_| {
-            _ = browser::window().location().reload();
-        });
         let [changed, shown] = saving::watch(&ctx.link().callback(|()| Message::StorageChanged));
         let mut app = Self {
-            stored: saving::stored(&exercise),
+            stored: saving::stored(&student, &exercise),
+            student,
             bench: Workbench::new(crate::assignment::as_assigned(exercise), draft, js_sys::Date::now),
             link: ctx.link().clone(),
             notice: problem.map(Notice::Problem),
@@ -127,7 +137,7 @@ impl Component for App {
             waiting: Vec::new(),
             reveals_line: false,
             focus: None,
-            _listeners: [shortcut, new_link, changed, shown],
+            _listeners: [shortcut, changed, shown],
         };
         app.start(Workbench::test);
         app
@@ -154,6 +164,7 @@ impl Component for App {
             Message::StorageChanged => return self.follow_storage(),
             Message::CursorMoved(line) => self.bench.select_line(line),
             Message::Replace(change) => self.replace(change),
+            Message::UseUnnamed => self.use_unnamed(),
             Message::RunTests => {
                 self.shows_api = false;
                 self.focus = browser::is_stacked().then_some(browser::RESULTS);
@@ -198,7 +209,7 @@ impl Component for App {
         true
     }
 
-    fn view(&self, _: &Context<Self>) -> Html {
+    fn view(&self, ctx: &Context<Self>) -> Html {
         let state = match self.bench.results.state() {
             State::Running if self.engine == Engine::Loading => "loading",
             State::Running => "running",
@@ -209,7 +220,7 @@ impl Component for App {
         };
         html! {
             <div class="workbench" data-state={state} data-outdated={self.bench.is_outdated().to_string()}>
-                { code::notices(self) }
+                { code::notices(self, &ctx.props().on_student) }
                 { code::view(self) }
                 { results::view(self) }
                 <div class="tools page-tools">
@@ -276,14 +287,14 @@ impl App {
 
     /// Takes over a draft that another tab has stored. Returns whether there was one.
     fn follow_storage(&mut self) -> bool {
-        let (draft, stored) = (&mut self.bench.draft, saving::stored(&self.bench.exercise));
+        let (draft, stored) = (&mut self.bench.draft, saving::stored(&self.student, &self.bench.exercise));
         if stored == self.stored {
             return false;
         }
         let text = draft.text().to_owned();
         draft.follow(self.stored.as_deref(), stored.clone());
         self.stored = stored;
-        saving::remember(draft, None);
+        saving::remember(&self.student, draft, None);
         if let Some(editor) = self.editor.as_ref().filter(|_| draft.text() != text) {
             editor.set_text(draft.text());
         }
@@ -297,13 +308,23 @@ impl App {
         }
         let draft = &self.bench.draft;
         if !is_own_changed {
-            saving::save_shared(draft);
-        } else if saving::save(&self.bench.exercise, draft) {
+            saving::save_shared(&self.student, draft);
+        } else if saving::save(&self.student, &self.bench.exercise, draft) {
             self.stored = draft.own().map(str::to_owned);
         }
     }
 
-    fn replace(&mut self, change: fn(&mut Draft)) {
+    fn use_unnamed(&mut self) {
+        let id = self.bench.exercise.id.clone();
+        if let Some(explanation) = self.student.unnamed(Kind::Explanation, &id) {
+            warn_unless_saved(self.student.set(Kind::Explanation, &id, Some(&explanation)));
+            saving::announce();
+        }
+        let source = self.student.unnamed(Kind::Draft, &id);
+        self.replace(|draft| source.into_iter().for_each(|source| draft.edit(source)));
+    }
+
+    fn replace(&mut self, change: impl FnOnce(&mut Draft)) {
         let own = self.bench.draft.own().map(str::to_owned);
         change(&mut self.bench.draft);
         self.save(self.bench.draft.own() != own.as_deref());

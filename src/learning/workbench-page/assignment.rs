@@ -1,16 +1,14 @@
 //! The card of an assignment: the instructor's words, how the tests give a grade, and the token to submit.
 
-use netsplit_browser::{Storage, warn_unless_saved};
+use netsplit_browser::warn_unless_saved;
 use netsplit_exercises::Exercise;
+use netsplit_gradebook::assignment::exercises;
 use netsplit_gradebook::assignment::token::{EXPLANATION, Token};
-use netsplit_gradebook::assignment::{WORDS, exercises};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::{browser, saving, student};
-
-/// A student has one name, and an explanation for each exercise.
-const EXPLANATION_KEY: &str = "netsplit.explanation.";
+use crate::student::{Kind, Student};
+use crate::{browser, saving};
 
 mod texts {
     netsplit_texts::texts! {
@@ -23,10 +21,9 @@ mod texts {
         PASSES_ALL = "Your code passes every test.";
         passes(passed, all) = "Your code passes {passed} of {all} tests.";
         EXPLAIN = "Why does your solution work? A few sentences are enough.";
-        NAME_FIRST = "Enter your name to get your token.";
         YOUR_TOKEN = "Your token: copy it, and paste it into your course site";
         COPY = "Copy";
-        HAS_YOUR_CODE = "The token contains the code in the editor. If you change the code, copy the token again.";
+        HAS_YOUR_CODE = "The token contains your name and the code in the editor. If you change either, copy the token again.";
         COPIED = "The token is on your clipboard.";
         COPY_IT_YOURSELF = "Your browser blocked access to the clipboard. Select the token and copy it yourself.";
     }
@@ -46,6 +43,7 @@ pub(crate) fn as_assigned(mut exercise: Exercise) -> Exercise {
 pub(crate) struct Props {
     /// The assignment, as it is in the address.
     pub(crate) code: AttrValue,
+    pub(crate) student: Student,
     /// The id of this page's exercise.
     pub(crate) exercise: AttrValue,
     pub(crate) source: AttrValue,
@@ -92,17 +90,17 @@ fn result(passed: Option<(usize, usize)>) -> String {
     }
 }
 
-/// A field's text, which the browser keeps, and the listener for its input.
+/// The student's explanation, which the browser keeps, and the listener for its input.
 #[hook]
-fn use_stored(key: String) -> (String, Callback<InputEvent>) {
-    let text = use_state(|| Storage::Local.get(&key).unwrap_or_default());
+fn use_explanation(student: Student, exercise: AttrValue) -> (String, Callback<InputEvent>) {
+    let text = use_state(|| student.get(Kind::Explanation, &exercise).unwrap_or_default());
     // Only a change of the stored text replaces the field's, because storage may have refused what was typed.
     let known = use_mut_ref(|| (*text).clone());
     let (setter, last) = (text.setter(), known.clone());
-    use_effect_with(key.clone(), move |key| {
-        let key = key.clone();
+    use_effect_with((student.clone(), exercise.clone()), move |owner| {
+        let (student, exercise) = owner.clone();
         let listeners = saving::watch(&Callback::from(move |()| {
-            if let Some(stored) = Storage::Local.get(&key)
+            if let Some(stored) = student.get(Kind::Explanation, &exercise)
                 && last.replace(stored.clone()) != stored
             {
                 setter.set(stored);
@@ -114,25 +112,25 @@ fn use_stored(key: String) -> (String, Callback<InputEvent>) {
     let oninput = Callback::from(move |event: InputEvent| {
         // A `<textarea>` isn't an `<input>`, but its value is read the same way.
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        warn_unless_saved(Storage::Local.set(&key, &typed));
-        known.replace(Storage::Local.get(&key).unwrap_or_default());
+        warn_unless_saved(student.set(Kind::Explanation, &exercise, (!typed.is_empty()).then_some(&typed)));
+        known.replace(student.get(Kind::Explanation, &exercise).unwrap_or_default());
         setter.set(typed);
     });
     ((*text).clone(), oninput)
 }
 
 #[component]
-fn TokenForm(Props { code, exercise, source, .. }: &Props) -> Html {
+fn TokenForm(Props { code, student, exercise, source, .. }: &Props) -> Html {
     let assignment = use_memo((code.clone(), exercise.clone()), |(code, id)| {
         exercises::read(code, id).expect("the card has read it")
     });
-    let (name, on_name) = use_stored(student::key(student::NAME_KEY));
-    let (explanation, on_explanation) = use_stored(student::key(&format!("{EXPLANATION_KEY}{exercise}")));
+    let (explanation, on_explanation) = use_explanation(student.clone(), exercise.clone());
     let link =
         use_memo((exercise.clone(), source.clone()), |(id, source)| exercises::solution_link(id, source));
     // The token that the student has last tried to copy, and whether that worked.
     let copied = use_state(|| (String::new(), false));
-    let token = Token::new(&name, &link).for_assignment(&assignment).explained(&explanation).to_string();
+    let token =
+        Token::new(student.name(), &link).for_assignment(&assignment).explained(&explanation).to_string();
     let note = match &*copied {
         (earlier, _) if *earlier != token => texts::HAS_YOUR_CODE,
         (_, true) => texts::COPIED,
@@ -145,18 +143,14 @@ fn TokenForm(Props { code, exercise, source, .. }: &Props) -> Html {
             browser::copy(&token, Callback::from(move |has_worked| copied.set((own.clone(), has_worked))));
         }
     };
-    let has_name = !name.trim().is_empty();
     html! {
         <div class="token-form">
-            <label>{ crate::texts::NAME }<input type="text" data-control="student" maxlength={WORDS.1.to_string()} value={name} oninput={on_name} /></label>
             <label>{ texts::EXPLAIN }<textarea rows="2" data-control="explanation" maxlength={EXPLANATION.to_string()} value={explanation} oninput={on_explanation} /></label>
-            if has_name {
-                <p class="token">
-                    <label>{ texts::YOUR_TOKEN }<input type="text" readonly=true data-control="token" value={token} /></label>
-                    <button type="button" class="action compact" data-control="copy-token" onclick={copy}>{ texts::COPY }</button>
-                </p>
-            }
-            <p role="status">{ if has_name { note } else { texts::NAME_FIRST } }</p>
+            <p class="token">
+                <label>{ texts::YOUR_TOKEN }<input type="text" readonly=true data-control="token" value={token} /></label>
+                <button type="button" class="action compact" data-control="copy-token" onclick={copy}>{ texts::COPY }</button>
+            </p>
+            <p role="status">{ note }</p>
         </div>
     }
 }

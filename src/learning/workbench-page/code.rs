@@ -8,6 +8,8 @@ use yew::prelude::*;
 
 use crate::app::{App, Message, Notice};
 use crate::assignment::AssignmentCard;
+use crate::sign_in::StudentBar;
+use crate::student::{Kind, Student};
 use crate::{browser, texts};
 
 pub(crate) fn view(app: &App) -> Html {
@@ -49,14 +51,23 @@ fn origin(draft: &Draft) -> &'static str {
     }
 }
 
-pub(crate) fn notices(app: &App) -> Html {
-    let draft = &app.bench.draft;
+pub(crate) fn notices(app: &App, on_student: &Callback<Student>) -> Html {
+    let (draft, id) = (&app.bench.draft, &app.bench.exercise.id);
+    let has_unnamed_work = draft.own().is_none()
+        && [Kind::Draft, Kind::Explanation].into_iter().any(|kind| app.student.unnamed(kind, id).is_some());
     let close = app.button("close-notice", texts::CLOSE, Message::CloseNotice);
     let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     html! {
         <div class="notices">
+            <StudentBar student={app.student.clone()} exercise={id.clone()} on_student={on_student.clone()} />
             if let Some(code) = browser::fragment_part(FRAGMENT) {
-                <AssignmentCard {code} exercise={app.bench.exercise.id.clone()} source={draft.text().to_owned()} passed={app.bench.score()} />
+                <AssignmentCard {code} student={app.student.clone()} exercise={id.clone()} source={draft.text().to_owned()} passed={app.bench.score()} />
+            }
+            if has_unnamed_work {
+                <p data-notice="unnamed">
+                    <span>{ texts::HAS_UNNAMED_WORK }</span>
+                    { app.button("use-unnamed", texts::USE_UNNAMED_WORK, Message::UseUnnamed) }
+                </p>
             }
             if draft.is_shared() {
                 <p data-notice="shared">

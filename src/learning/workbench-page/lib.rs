@@ -10,6 +10,7 @@ mod passed;
 mod results;
 mod run;
 mod saving;
+mod sign_in;
 mod student;
 mod texts;
 mod worker;
@@ -20,6 +21,6 @@ pub use worker::serve;
 pub fn start() {
     if let Some(root) = browser::element(browser::ROOT) {
         yew::set_custom_panic_hook(Box::new(netsplit_browser::show_panic));
-        student::identify(root, |root| _ = yew::Renderer::<app::App>::with_root(root).render());
+        yew::Renderer::<sign_in::Page>::with_root(root).render();
     }
 }

@@ -1,69 +1,87 @@
-//! Keeps the work of students who share a browser apart.
-//!
-//! The first student's name, drafts and explanations have the plain keys. Each further student's keys end with a number, such
-//! as `.2`. A tab remembers that suffix, and an assignment in a new tab first asks for the name.
+//! A student, and the work that the browser keeps under their name (`static/scripts/students/work.js`).
 
-use gloo::events::{EventListener, EventListenerOptions};
-use netsplit_browser::{Storage, warn_unless_saved};
-use netsplit_gradebook::assignment::exercises::FRAGMENT;
 use netsplit_gradebook::assignment::token::is_same_name;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlInputElement};
+use wasm_bindgen::prelude::*;
+use yew::AttrValue;
 
-use crate::{browser, texts};
-
-pub(crate) const NAME_KEY: &str = "netsplit.student";
-const SUFFIX_KEY: &str = "netsplit.student-suffix";
-
-/// The key under which this tab's student stores a value.
-pub(crate) fn key(plain: &str) -> String {
-    plain.to_owned() + &Storage::Session.get(SUFFIX_KEY).unwrap_or_default()
+// If that script hasn't loaded, the page works as it does with storage turned off.
+#[wasm_bindgen(js_namespace = studentWork)]
+extern "C" {
+    #[wasm_bindgen(catch)]
+    fn get(name: &str, kind: &str, exercise: &str) -> Result<Option<String>, JsValue>;
+    #[wasm_bindgen(catch)]
+    fn set(name: &str, kind: &str, exercise: &str, text: Option<&str>) -> Result<bool, JsValue>;
+    #[wasm_bindgen(catch)]
+    fn spelling(name: &str) -> Result<Option<String>, JsValue>;
+    #[wasm_bindgen(catch, js_name = hasNamedWork)]
+    fn any_student_has(exercise: &str) -> Result<bool, JsValue>;
+    #[wasm_bindgen(catch)]
+    fn rename(from: &str, to: &str) -> Result<bool, JsValue>;
 }
 
-fn suffix(index: usize) -> String {
-    if index == 0 { String::new() } else { format!(".{}", index + 1) }
+#[derive(Clone, Copy)]
+pub(crate) enum Kind {
+    Draft,
+    Explanation,
 }
 
-/// Calls `start` once it is known whose work to open.
-pub(crate) fn identify(root: Element, start: fn(Element)) {
-    if browser::fragment_part(FRAGMENT).is_none() || Storage::Session.get(SUFFIX_KEY).is_some() {
-        return start(root);
-    }
-    if names().iter().all(|name| is_same_name(name, "")) {
-        // If this is refused, a reload only asks for the name.
-        _ = Storage::Session.set(SUFFIX_KEY, "");
-        return start(root);
-    }
-    let (says, label, button) = (texts::ENTER_NAME, texts::NAME, texts::CONTINUE);
-    root.set_inner_html(&format!(
-        r#"<form class="notices assignment token-form sign-in"><p>{says}</p><p class="token"><label>{label}<input required pattern=".*\S.*" autocomplete="off" data-control="returning-student"></label><button class="action compact">{button}</button></p></form>"#
-    ));
-    let options = EventListenerOptions::enable_prevent_default();
-    EventListener::new_with_options(&root.clone(), "submit", options, move |event| {
-        let Some(field) = browser::element(".sign-in input") else { return };
-        event.prevent_default();
-        let is_saved = choose(&field.unchecked_into::<HtmlInputElement>().value());
-        warn_unless_saved(is_saved);
-        if is_saved {
-            start(root.clone());
+impl Kind {
+    fn field(self) -> &'static str {
+        match self {
+            Self::Draft => "drafts",
+            Self::Explanation => "explanations",
         }
-    })
-    .forget();
-}
-
-fn names() -> Vec<String> {
-    (0..).map_while(|index| Storage::Local.get(&(NAME_KEY.to_owned() + &suffix(index)))).collect()
-}
-
-/// Makes this student the tab's. Returns false if the browser refuses to store that.
-fn choose(name: &str) -> bool {
-    let names = names();
-    let known = names.iter().position(|known| is_same_name(known, name));
-    // Work without a name is anyone's.
-    let free = names.iter().position(|known| is_same_name(known, "")).unwrap_or(names.len());
-    let suffix = suffix(known.unwrap_or(free));
-    if known.is_none() {
-        warn_unless_saved(Storage::Local.set(&(NAME_KEY.to_owned() + &suffix), name));
     }
-    Storage::Session.set(SUFFIX_KEY, &suffix)
+}
+
+pub(crate) enum RenameError {
+    Taken,
+    NotSaved,
+}
+
+/// By default a reader who hasn't given a name.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(crate) struct Student(AttrValue);
+
+impl Student {
+    /// A student who has work keeps their spelling, whatever the case and spacing of `name`.
+    pub(crate) fn new(name: &str) -> Self {
+        Self(spelling(name).ok().flatten().unwrap_or_else(|| name.trim().to_owned()).into())
+    }
+
+    pub(crate) fn name(&self) -> &str {
+        &self.0
+    }
+
+    pub(crate) fn has_name(&self) -> bool {
+        !self.0.is_empty()
+    }
+
+    pub(crate) fn get(&self, kind: Kind, exercise: &str) -> Option<String> {
+        get(self.name(), kind.field(), exercise).ok()?
+    }
+
+    /// Without a text, it deletes.
+    #[must_use = "storage may be turned off or full"]
+    pub(crate) fn set(&self, kind: Kind, exercise: &str, text: Option<&str>) -> bool {
+        set(self.name(), kind.field(), exercise, text).unwrap_or(false)
+    }
+
+    /// The text that was saved without a name, unless the student has their own.
+    pub(crate) fn unnamed(&self, kind: Kind, exercise: &str) -> Option<String> {
+        Self::default().get(kind, exercise).filter(|_| self.get(kind, exercise).is_none())
+    }
+
+    /// Moves all of the student's work to another name.
+    pub(crate) fn renamed(&self, name: &str) -> Result<Self, RenameError> {
+        let name = name.trim();
+        if !is_same_name(self.name(), name) && spelling(name).is_ok_and(|known| known.is_some()) {
+            return Err(RenameError::Taken);
+        }
+        rename(self.name(), name).unwrap_or(false).then(|| Self::new(name)).ok_or(RenameError::NotSaved)
+    }
+}
+
+pub(crate) fn has_named_work(exercise: &str) -> bool {
+    any_student_has(exercise).unwrap_or(false)
 }

@@ -118,7 +118,7 @@ pub fn write(content: &Path, protocols: &Path, out: &Path) -> Result<(), String>
     for (sheet, parts) in STYLE_SHEETS {
         join(parts.iter().map(|part| content.join(format!("styles/{part}.css"))), &out.join(sheet))?;
     }
-    for script in ["site", "progress"] {
+    for script in ["site", "students", "progress"] {
         join(
             files(&content.join("scripts").join(script), &["js"])?,
             &out.join(format!("static/{script}.js")),

@@ -33,7 +33,8 @@ pub(super) fn page(content: &Content, exercise: &Exercise) -> Page {
     let chapter =
         content.book.chapters.iter().find(|chapter| exercise.chapters.first() == Some(&chapter.number));
     let position = Position::of(content, &Activity::exercise(exercise));
-    let head = html! { for script in ["static/engine.js", "static/editor.js"] { <script src={links.to(script)} defer=true></script> } };
+    let scripts = ["static/students.js", "static/engine.js", "static/editor.js"];
+    let head = html! { for script in scripts { <script src={links.to(script)} defer=true></script> } };
     let body = html! {
         <main class="exercise" data-this-activity={progress_id(exercise)}>
             <div class="title">

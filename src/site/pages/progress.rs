@@ -17,7 +17,7 @@ pub(super) fn page(content: &Content) -> Page {
     let mut page = Page::new("progress/", "Your progress", description);
     page.styles.push("progress.css".to_owned());
     let links = Links::new(content, &page);
-    let head = html! { <script src={links.to("static/progress.js")} defer=true></script> };
+    let head = html! { for script in ["static/students.js", "static/progress.js"] { <script src={links.to(script)} defer=true></script> } };
     let body = html! {
         <>
             <main class="column your-progress">
@@ -76,6 +76,7 @@ fn export() -> Html {
             <p id="no-progress" class="note">{ "There’s nothing to export yet. Finish a scene or solve a level first." }</p>
             <div id="export" hidden=true>
                 <label>{ "Open this link in the other browser" }<input id="progress-link" readonly=true /></label>
+                <label hidden=true>{ "Whose work goes into the file?" }<select id="progress-student" required=true></select></label>
                 <div class="actions">
                     <button class="action filled" data-control="copy-progress" aria-live="polite">{ "Copy link" }</button>
                     <button class="action" data-control="download-progress">{ "Download a file" }</button>
@@ -99,7 +100,7 @@ fn import() -> Html {
                 <button class="action" type="button" data-control="choose-progress">{ "Choose a file" }</button>
             </div>
             <input id="progress-file" type="file" hidden=true />
-            <p class="note">{ "Importing adds to your progress. It never removes or replaces anything." }</p>
+            <p class="note">{ "Importing adds to your progress. It never replaces your work, and of two scores it keeps the better one." }</p>
         </form>
     }
 }

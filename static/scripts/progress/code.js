@@ -20,14 +20,13 @@ const progressCode = (() => {
    * @param {Progress} progress
    * @param {boolean} isCompressed
    */
-  async function encode({ played, predictions, practice, drafts, submissions, slides, unfinished }, isCompressed) {
+  async function encode({ played, predictions, practice, students, slides, unfinished }, isCompressed) {
     const rows = [...predictions].map(([id, { answer, isRight, rightAnswer }]) => [id, answer, isRight, ...(rightAnswer === undefined ? [] : [rightAnswer])]);
     const json = new Blob([JSON.stringify({
       played: [...played],
       predictions: rows,
       practice: practice.size ? [...practice] : undefined,
-      drafts: drafts.size ? [...drafts] : undefined,
-      submissions: submissions.size ? [...submissions] : undefined,
+      students: students.length ? students.map(studentWork.toRow) : undefined,
       slides: slides.length ? slides : undefined,
       unfinished: unfinished.length ? unfinished : undefined,
     })]).stream();
@@ -38,7 +37,7 @@ const progressCode = (() => {
   }
 
   /** The fields that only a file has, all empty. */
-  const noWork = () => ({ drafts: new Map(), submissions: new Map(), slides: [], unfinished: [] });
+  const noWork = () => ({ students: [], slides: [], unfinished: [] });
 
   /**
    * The reader's own work would make a link too long for a chat or an email.
@@ -75,21 +74,24 @@ const progressCode = (() => {
       hasUnknownFields: false,
     };
     for (const code of codes) {
-      const { played = [], predictions = [], practice = [], drafts = [], submissions = [], slides = [], unfinished = [], ...unknown } = await decode(code);
+      const { played = [], predictions = [], practice = [], students = [], drafts = [], submissions = [], slides = [], unfinished = [], ...unknown } = await decode(code);
       if (!Array.isArray(played) || !played.every(isId)) throw new Error('Its list of scenes and levels is damaged.');
       if (!Array.isArray(predictions) || !predictions.every(isPrediction)) throw new Error('Its list of predictions is damaged.');
       if (!Array.isArray(practice) || !practice.every(isScore)) throw new Error('Its list of practice scores is damaged.');
+      if (!Array.isArray(students) || !students.every(studentWork.fromRow)) throw new Error('Its list of students’ work is damaged.');
       if (!Array.isArray(drafts) || !drafts.every(isDraft)) throw new Error('Its list of drafts is damaged.');
-      if (!Array.isArray(submissions) || !submissions.every((row) => isDraft(row) && isSubmissionKey(row[0]))) throw new Error('Its list of explanations is damaged.');
+      if (!Array.isArray(submissions) || !submissions.every((row) => isDraft(row) && studentWork.isNumberedKey(row[0]))) throw new Error('Its list of explanations is damaged.');
       if (!Array.isArray(slides) || !slides.every(isWithout(','))) throw new Error('Its list of slides is damaged.');
       if (!Array.isArray(unfinished) || !unfinished.every(isWithout('\n'))) throw new Error('Its list of unfinished work is damaged.');
       for (const id of played) progress.played.add(id);
       for (const [id, answer, isRight, rightAnswer] of predictions) {
         if (!progress.predictions.has(id)) progress.predictions.set(id, { answer, isRight, rightAnswer });
       }
-      for (const [id, results] of practice) if (!progress.practice.has(id)) progress.practice.set(id, results);
-      for (const [id, source] of drafts) if (!progress.drafts.has(id)) progress.drafts.set(id, source);
-      for (const [key, text] of submissions) if (!progress.submissions.has(key)) progress.submissions.set(key, text);
+      for (const [id, results] of practice) if (isBetter(id, results, progress.practice.get(id))) progress.practice.set(id, results);
+      const works = students.map(studentWork.fromRow);
+      // Earlier releases exported drafts and submissions by their numbered keys.
+      studentWork.addNumbered(works, [...drafts.map(([id, source]) => [studentWork.UNNAMED.drafts + id, source]), ...submissions]);
+      for (const work of works) studentWork.add(progress.students, work);
       progress.slides = progress.slides.concat(slides.filter((slide) => !progress.slides.includes(slide)));
       progress.unfinished = [...new Set([...progress.unfinished, ...unfinished])];
       progress.hasUnknownFields ||= Object.keys(unknown).length > 0;
@@ -171,8 +173,20 @@ const progressCode = (() => {
   /** @type {(separator: string) => (item: unknown) => boolean} */
   const isWithout = (separator) => (item) => typeof item === 'string' && item !== '' && !item.includes(separator);
 
-  /** @param {string} key of the browser's storage (src/learning/workbench-page/assignment.rs) */
-  const isSubmissionKey = (key) => /^netsplit\.(student(\.\d+)?$|explanation\.)/.test(key);
+  /** @param {string} results a digit for each answer */
+  const rightAnswers = (results) => results.replaceAll('0', '').length;
 
-  return { toFragment, toFile, fromText, fromFile, isPrediction, isSubmissionKey };
+  /**
+   * A quiz is compared by its fraction of right answers. A topic is compared by their number first, so that one lucky answer doesn't
+   * replace nine of ten.
+   * @type {(id: string, results: string, other: string | undefined) => boolean}
+   */
+  function isBetter(id, results, other) {
+    if (other === undefined) return true;
+    const number = rightAnswers(results) - rightAnswers(other);
+    const fraction = rightAnswers(results) / results.length - rightAnswers(other) / other.length;
+    return (id.startsWith('quiz-') ? fraction || number : number || fraction) > 0;
+  }
+
+  return { toFragment, toFile, fromText, fromFile, isPrediction, rightAnswers, isBetter };
 })();

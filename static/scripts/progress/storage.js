@@ -1,12 +1,11 @@
-// Reads all of the reader's progress, and merges imported progress into it.
+// Reads the progress in this browser, selects one student's part of it, and merges imported progress into it.
 
 /* exported progressStorage */
 const progressStorage = (() => {
   'use strict';
 
   const { KEYS, local } = browserStorage;
-  /** The exercise's id follows it (src/learning/workbench-page/saving.rs). */
-  const DRAFT = 'netsplit.exercise.';
+  const { idOf } = studentWork;
   /** The lab's lists (src/lab/teach/present/list.rs, src/lab/teach/unfinished/list.rs). */
   const [SLIDES, UNFINISHED] = ['netsplit.present', 'netsplit.unfinished'];
   /** The lab reads no more than this. */
@@ -14,20 +13,17 @@ const progressStorage = (() => {
   const OFF =
     'This browser doesn’t let Netsplit store anything. Allow site data for this site, and reload the page.';
 
-  /** @returns {Progress} */
+  /** @returns {Progress} with every student's work */
   function read() {
     if (!local.isOn()) throw new Error(OFF);
     // One malformed entry must not make the other browser reject the rest.
     const predictions = Object.entries(browserStorage.predictions())
       .filter(([id, one]) => one && progressCode.isPrediction([id, one.answer, one.isRight, one.rightAnswer]));
-    const keys = local.keys().sort();
-    const draftKeys = keys.filter((key) => key.startsWith(DRAFT));
     return {
       played: browserStorage.played(),
       predictions: new Map(predictions),
       practice: browserStorage.scores(),
-      drafts: new Map(draftKeys.map((key) => [key.slice(DRAFT.length), local.get(key)])),
-      submissions: new Map(keys.filter(progressCode.isSubmissionKey).map((key) => [key, local.get(key)])),
+      students: studentWork.read(),
       slides: (local.get(SLIDES) ?? '').split(',').filter(Boolean),
       unfinished: (local.get(UNFINISHED) ?? '').split('\n').filter(Boolean),
     };
@@ -36,45 +32,58 @@ const progressStorage = (() => {
   /** @param {string} line of unfinished work, which starts with its kind and its id */
   const identity = (line) => line.split(' ', 2).join(' ');
 
+  /** @param {string} line of unfinished work, whose sixth word is its student's name, percent-encoded */
+  const studentOf = (line) => new URLSearchParams(`name=${line.split(' ')[5] ?? ''}`).get('name').trim();
+
+  /**
+   * The students who have work on an exercise or an attempt in the lab.
+   * @param {Progress} progress
+   */
+  function namesIn({ students, unfinished }) {
+    const names = [...students.map(({ name }) => name), ...unfinished.map(studentOf)].filter(idOf);
+    return names.filter((name, index) => names.findIndex((other) => idOf(other) === idOf(name)) === index);
+  }
+
+  /**
+   * Leaves out every other student's work. Work without a name goes with a student's only if there is no other student who may have
+   * written it.
+   * @param {Progress} progress
+   * @param {string} name empty for the work without a name
+   * @returns {Progress}
+   */
+  function only(progress, name) {
+    const hasUnnamed = namesIn(progress).length === 1 || !idOf(name);
+    const isTheirs = (/** @type {string} */ owner) => (idOf(owner) ? idOf(owner) === idOf(name) : hasUnnamed);
+    return {
+      ...progress,
+      students: progress.students.filter((work) => isTheirs(work.name)),
+      slides: hasUnnamed ? progress.slides : [],
+      unfinished: progress.unfinished.filter((line) => isTheirs(studentOf(line))),
+    };
+  }
+
   /**
    * Stores either everything that is new, or nothing.
    * @param {Progress} imported
-   * @returns {Progress} the new entries
    */
   function merge(imported) {
     const own = read();
     const played = [...imported.played].filter((id) => !own.played.has(id));
     const predictions = [...imported.predictions].filter(([id]) => !own.predictions.has(id));
-    const practice = [...imported.practice].filter(([id]) => !own.practice.has(id));
-    const drafts = [...imported.drafts].filter(([id]) => !own.drafts.has(id));
-    const submissions = [...imported.submissions].filter(([key]) => !own.submissions.has(key));
+    const practice = [...imported.practice].filter(([id, results]) => progressCode.isBetter(id, results, own.practice.get(id)));
     const slides = imported.slides.filter((slide) => !own.slides.includes(slide)).slice(0, Math.max(0, MOST_SLIDES - own.slides.length));
     const ownWork = new Set(own.unfinished.map(identity));
     const unfinished = imported.unfinished.filter((line) => !ownWork.has(identity(line)));
-    const texts = [...drafts.map(([id, source]) => [DRAFT + id, source]), ...submissions];
-    if (slides.length) texts.push([SLIDES, [...own.slides, ...slides].join(',')]);
-    if (unfinished.length) texts.push([UNFINISHED, `${[...own.unfinished, ...unfinished].join('\n')}\n`]);
-    const keys = [...texts.map(([key]) => key), KEYS.played, KEYS.practice];
-    const before = keys.map((key) => [key, local.get(key)]);
-    const scores = [...own.practice, ...practice].map((row) => row.join('=')).join(' ');
-    const isStored = (!played.length || browserStorage.addPlayed(played))
-      && (!practice.length || local.set(KEYS.practice, scores))
-      && texts.every(([key, text]) => local.set(key, text))
-      && (!predictions.length || browserStorage.addPredictions(Object.fromEntries(predictions)));
-    if (!isStored) {
-      for (const [key, value] of before) local.set(key, value);
-      throw new Error('This browser’s storage is full or read-only. Free some space, or leave private browsing, and try again.');
-    }
-    return {
-      played: new Set(played),
-      predictions: new Map(predictions),
-      practice: new Map(practice),
-      drafts: new Map(drafts),
-      submissions: new Map(submissions),
-      slides,
-      unfinished,
-    };
+    for (const work of imported.students) studentWork.add(own.students, work);
+
+    const changes = studentWork.changesFor(own.students);
+    if (played.length) changes.push([KEYS.played, [...own.played, ...played].join(' ')]);
+    if (predictions.length) changes.push([KEYS.predictions, JSON.stringify({ ...browserStorage.predictions(), ...Object.fromEntries(predictions) })]);
+    if (practice.length) changes.push([KEYS.practice, [...new Map([...own.practice, ...practice])].map((row) => row.join('=')).join(' ')]);
+    if (slides.length) changes.push([SLIDES, [...own.slides, ...slides].join(',')]);
+    if (unfinished.length) changes.push([UNFINISHED, `${[...own.unfinished, ...unfinished].join('\n')}\n`]);
+    if (!storeAll(changes)) throw new Error('This browser’s storage is full or read-only. Free some space, or leave private browsing, and try again.');
   }
 
-  return { read, merge };
+  return { read, namesIn, only, merge };
 })();

@@ -5,6 +5,7 @@
   const link = document.querySelector('input#progress-link');
   const pasted = document.querySelector('textarea#pasted-link');
   const chooser = document.querySelector('input#progress-file');
+  const whose = document.querySelector('select#progress-student');
   const result = document.querySelector('p#import-result');
   /** @param {string} name */
   const control = (name) => /** @type {HTMLButtonElement} */ (document.querySelector(`[data-control="${name}"]`));
@@ -12,25 +13,6 @@
   const address = location.href.split('#')[0];
   /** The ids of each card. A card counts as one scene. */
   const cards = document.querySelector('[data-cards]').getAttribute('data-cards').split(' ').map((ids) => ids.split('|'));
-
-  /**
-   * @param {Progress} progress
-   * @returns {Record<string, number>}
-   */
-  const countsOf = ({ played, predictions, practice, drafts, submissions, slides, unfinished }) => ({
-    scene: cards.filter((ids) => ids.some((id) => played.has(id))).length,
-    level: [...played].filter((id) => id.startsWith('level.')).length,
-    exercise: [...played].filter((id) => id.startsWith('exercise.')).length,
-    prediction: predictions.size,
-    'quiz score': [...practice.keys()].filter((id) => id.startsWith('quiz-')).length,
-    'practice topic': [...practice.keys()].filter((id) => !id.startsWith('quiz-')).length,
-    draft: drafts.size,
-    explanation: [...submissions.keys()].filter((key) => key.includes('.explanation.')).length,
-    slide: slides.length,
-    attempt: unfinished.filter((line) => line.startsWith('attempt ')).length,
-    'assignment draft': unfinished.filter((line) => line.startsWith('draft ')).length,
-    'changed run': unfinished.filter((line) => line.startsWith('run ')).length,
-  });
 
   /** @type {(text: string, isError?: boolean) => void} */
   function report(text, isError = false) {
@@ -40,13 +22,36 @@
     scrollTo(0, 0);
   }
 
+  /** An option's value is this and a name, because the empty value means that no one is chosen. */
+  const CHOSEN = '=';
+  /** The students that the list offers. */
+  let offered = '';
+
+  /**
+   * Asks whose work to export. With several students, no one is chosen until the reader says so.
+   * @param {string[]} names
+   */
+  function offer(names) {
+    if (JSON.stringify(names) === offered) return;
+    offered = JSON.stringify(names);
+    const options = [...names.sort(new Intl.Collator().compare), ''].map((name) => new Option(name || 'Work without a name', CHOSEN + name));
+    for (const option of options) option.translate = option.value === CHOSEN;
+    whose.replaceChildren(...(names.length > 1 ? [new Option('Choose a student', '')] : []), ...options);
+    whose.closest('label').hidden = !names.length;
+  }
+
+  const chosenProgress = () => progressStorage.only(progressStorage.read(), whose.value.slice(CHOSEN.length));
+
   async function show() {
     try {
-      const progress = progressStorage.read();
-      for (const [noun, count] of Object.entries(countsOf(progress))) document.querySelector(`[data-count="${noun}"]`).textContent = String(count);
-      link.value = `${address}#${await progressCode.toFragment(progress)}`;
+      const all = progressStorage.read();
+      offer(progressStorage.namesIn(all));
+      for (const [noun, count] of Object.entries(progressSummary.countsOf(chosenProgress(), cards))) {
+        document.querySelector(`[data-count="${noun}"]`).textContent = String(count);
+      }
+      link.value = `${address}#${await progressCode.toFragment(all)}`;
       control('copy-progress').textContent = copyLabel;
-      const isEmpty = Object.values(progress).every((entries) => [...entries].length === 0);
+      const isEmpty = Object.values(all).every((entries) => [...entries].length === 0);
       document.querySelector('div#export').hidden = isEmpty;
       document.querySelector('p#no-progress').hidden = !isEmpty;
     } catch (error) {
@@ -59,31 +64,9 @@
    * @returns {string} a description of the change
    */
   function merge(imported) {
-    const before = countsOf(progressStorage.read());
-    const added = progressStorage.merge(imported);
-    const now = progressStorage.read();
-    const gains = Object.entries(countsOf(now)).flatMap(([noun, count]) => {
-      const gain = count - before[noun];
-      return gain ? [`${gain} ${noun}${gain > 1 ? 's' : ''}`] : [];
-    });
-    const sentences = [];
-    if (gains.length) sentences.push(`Added ${new Intl.ListFormat('en-GB').format(gains)}.`);
-    else if (added.played.size) sentences.push('Added progress that this page doesn’t count, such as “Go deeper” parts or scenes from another version.');
-    else sentences.push('There was nothing new to add.');
-    if ([...imported.predictions].some(([id, { answer }]) => now.predictions.get(id).answer !== answer)) {
-      sentences.push('Where your predictions differed, this browser kept its own.');
-    }
-    const kept = [...imported.drafts].filter(([id, source]) => now.drafts.get(id) !== source);
-    if (kept.length) {
-      const names = new Intl.ListFormat('en-GB').format(kept.map(([id]) => `“${id}”`));
-      sentences.push(`This browser kept its own draft of ${names}.`);
-      sentences.push('To use the file’s draft, select “Reset” in that exercise, and import the file again.');
-    }
-    if (imported.slides.some((slide) => !now.slides.includes(slide))) {
-      sentences.push('Some slides didn’t fit, because your list is full. Remove some in “My slides”, and import the file again.');
-    }
-    if (imported.hasUnknownFields) sentences.push('Some of the progress needs a newer version of Netsplit, so import it again after an update.');
-    return sentences.join(' ');
+    const before = progressStorage.read();
+    progressStorage.merge(imported);
+    return progressSummary.describeImport(before, imported, progressStorage.read(), cards);
   }
 
   /**
@@ -118,10 +101,12 @@
     }
   });
   link.addEventListener('focus', () => link.select());
+  whose.addEventListener('change', show);
 
   control('download-progress').addEventListener('click', async () => {
+    if (!whose.reportValidity()) return;
     try {
-      const file = new Blob([await progressCode.toFile(progressStorage.read())], { type: 'text/plain' });
+      const file = new Blob([await progressCode.toFile(chosenProgress())], { type: 'text/plain' });
       const href = URL.createObjectURL(file);
       Object.assign(document.createElement('a'), { href, download: 'netsplit-progress.txt' }).click();
     } catch (error) {

@@ -2,7 +2,8 @@
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, openTool } from '../support/lab.mjs';
-import { LOCAL_STORAGE } from '../support/stored.mjs';
+import { enterName } from '../support/progress.mjs';
+import { ASSIGNED_EXERCISE, LOCAL_STORAGE } from '../support/stored.mjs';
 import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
@@ -29,33 +30,21 @@ test('the lab applies the stored preferences', async () => {
 });
 
 test('an exercise has the stored draft, name and explanation, but not for another student', async () => {
-  const assignment = '2.vLEvTvJpTU88LPzeSugTXEEbRzy8Cd17FRZJUjeglAqIJq_A3FG1XvO0emcJ2zgidjcEPNosJAySkSQ!exercise.survive-a-crash';
-  const other = await open(`exercises/survive-a-crash/#assignment=${assignment}`);
-  const enter = async (tab, name) => {
-    await control(tab, 'returning-student').fill(name);
-    await tab.keyboard.press('Enter');
-  };
-  await enter(other, 'Bo');
-  await expect(other.locator('[data-editor]')).toContainText('This works until the node crashes');
-  await other.locator('[data-editor] .cm-content').click();
-  await other.keyboard.insertText('// By Bo');
-  await other.reload();
-  await expect(other.locator('[data-editor]')).toContainText('// By Bo');
-  await control(other, 'hand-in').locator('summary').click();
-  await expect(control(other, 'student')).toHaveValue('Bo');
-  await expect(control(other, 'explanation')).toHaveValue('');
-  await expect(other.locator('html')).not.toContainText('größer');
+  const page = await open(ASSIGNED_EXERCISE);
+  await enterName(page, 'Bo');
+  await expect(page.locator('[data-editor]')).toContainText('This works until the node crashes');
+  await control(page, 'hand-in').locator('summary').click();
+  await expect(control(page, 'explanation')).toHaveValue('');
+  await expect(page.locator('html')).not.toContainText('größer');
 
-  const page = await other.context().newPage();
-  await page.goto(other.url());
-  await enter(page, 'ana kovač');
+  await control(page, 'switch-student').click();
+  await enterName(page, 'ana kovač');
   await expect(page.locator('[data-editor] .cm-line')).toHaveText(['// My draft, größer ≥ 🙂', 'const value = 1;', '']);
   await control(page, 'hand-in').locator('summary').click();
-  await expect(control(page, 'student')).toHaveValue('Ana Kovač');
+  await expect(page.locator('[data-notice="student"] b')).toHaveText('Ana Kovač');
   await expect(control(page, 'explanation')).toHaveValue('It syncs first,\nand then replies.');
-  await page.close();
-  assertClean(other);
-  await closePage(other);
+  assertClean(page);
+  await closePage(page);
 });
 
 test('“Continue” leads to the stored activity', async () => {

@@ -1,9 +1,9 @@
 // The format of exported progress, and how an import is merged. These tests need no browser.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { deflateSync } from 'node:zlib';
 
+import { load, storageOf } from '../support/progress.mjs';
 import { LOCAL_STORAGE } from '../support/stored.mjs';
 import { test } from '../support/tiers.mjs';
 
@@ -27,7 +27,7 @@ iXSxbInF1aXotMSIsIjExMTAiXV0sImRyYWZ0cyI6W1sic3Vydml2ZS1hLWNyYXNoIiwiLy8
 gTXkgZHJhZnQsIGdyw7bDn2VyIOKJpSDwn5mCXG5jb25zdCB2YWx1ZSA9IDE7XG4iXV19.08
 fa695f
 `;
-const NO_WORK = { drafts: new Map(), submissions: new Map(), slides: [], unfinished: [] };
+const NO_WORK = { students: [], slides: [], unfinished: [] };
 const SAMPLE = {
   played: new Set(['news', 'town', 'level.shop', 'from-the-future']),
   predictions: new Map([['news', { answer: '≈ 50 ms', isRight: false, rightAnswer: 'It can’t' }], ['town', { answer: 'Yes', isRight: true, rightAnswer: undefined }]]),
@@ -37,22 +37,7 @@ const SAMPLE = {
 };
 const PRACTISED = { ...SAMPLE, practice: new Map([['merge', '101'], ['delivery', '0']]) };
 
-const scripts = ['site/browser-storage', 'progress/code', 'progress/storage']
-  .map((name) => readFileSync(new URL(`../../../static/scripts/${name}.js`, import.meta.url), 'utf8')).join('');
-const load = (storage, globals = globalThis) => new Function('localStorage', 'globalThis', `${scripts} return { ...progressCode, ...progressStorage };`)(storage, globals);
 const { fromFile, fromText, toFile, toFragment } = load();
-
-/** A `localStorage` that keeps its values in `items`, and has no room for the key `full`. */
-const storageOf = (items, full) => ({
-  get length() { return Object.keys(items).length; },
-  key: (index) => Object.keys(items)[index],
-  getItem: (key) => items[key] ?? null,
-  removeItem: (key) => delete items[key],
-  setItem(key, value) {
-    if (key === full) throw new DOMException('full', 'QuotaExceededError');
-    items[key] = value;
-  },
-});
 
 /** A code with a correct checksum. */
 function codeOf(json) {
@@ -79,7 +64,7 @@ test('stored progress keeps every field, in local storage, in a link and in a fi
     played: new Set(['start', 'news', 'town', 'quiz.1', 'level.shop', 'exercise.paxos', 'leader']),
     predictions: SAMPLE.predictions,
     practice: new Map([['merge', '101'], ['delivery', '0'], ['quiz-1', '1110']]),
-    drafts: new Map([['survive-a-crash', '// My draft, größer ≥ 🙂\nconst value = 1;\n']]),
+    students: [{ name: '', drafts: new Map([['survive-a-crash', '// My draft, größer ≥ 🙂\nconst value = 1;\n']]), explanations: new Map() }],
   };
   const predictions = new Map([...progress.predictions, ['town', { answer: 'Yes', isRight: true }]]);
   assert.deepEqual({ ...load(storageOf(LOCAL_STORAGE)).read(), ...NO_WORK }, { ...progress, ...NO_WORK, predictions });
@@ -91,11 +76,15 @@ test('a file restores everything that the reader wrote, and a link has none of i
   const progress = load(storageOf(LOCAL_STORAGE)).read();
   const link = await fromText(await toFragment(progress));
   assert.deepEqual(link, { ...link, ...NO_WORK });
-  const [imported, items] = [await fromFile(new Blob([await toFile(progress)])), {}];
-  for (let time = 0; time < 2; time++) load(storageOf(items)).merge(imported);
-  for (const name of ['exercise.survive-a-crash', 'student', 'explanation.survive-a-crash', 'present', 'unfinished']) {
-    assert.equal(items[`netsplit.${name}`], LOCAL_STORAGE[`netsplit.${name}`], name);
-  }
+  const other = load(storageOf({}));
+  const imported = await fromFile(new Blob([await toFile(other.only(progress, 'Ana Kovač'))]));
+  for (let time = 0; time < 2; time++) other.merge(imported);
+  assert.deepEqual(other.read(), progress);
+  assert.deepEqual(progress.students, [{
+    name: 'Ana Kovač',
+    drafts: new Map([['survive-a-crash', LOCAL_STORAGE['netsplit.exercise.survive-a-crash']]]),
+    explanations: new Map([['survive-a-crash', LOCAL_STORAGE['netsplit.explanation.survive-a-crash']]]),
+  }]);
 });
 
 test('imported slides and unfinished work follow the browser’s own, and can’t write other keys', async () => {
@@ -104,7 +93,7 @@ test('imported slides and unfinished work follow the browser’s own, and can’
   load(storageOf(items)).merge({ ...SAMPLE, slides, unfinished: ['draft 1 theirs', 'attempt 1 theirs'] });
   assert.equal(items['netsplit.present'], ['mine', ...slides.slice(0, 49)].join(','));
   assert.equal(items['netsplit.unfinished'], 'draft 1 mine\nattempt 1 theirs\n');
-  for (const json of ['{"submissions":[["netsplit.theme","dark"]]}', '{"slides":["a,b"]}', '{"unfinished":[1]}']) {
+  for (const json of ['{"submissions":[["netsplit.theme","dark"]]}', '{"students":[["Ana",[["paxos"]],[]]]}', '{"slides":["a,b"]}', '{"unfinished":[1]}']) {
     await assert.rejects(fromText(codeOf(json)), /list of .* is damaged/);
   }
 });
@@ -140,17 +129,30 @@ test('an import only adds', () => {
   const own = { news: { answer: 'Mine', isRight: true, later: 1 }, malformed: null };
   const items = { 'netsplit.played': 'year', 'netsplit.progress': 'town a done;batching b begun', 'netsplit.predictions': JSON.stringify(own) };
   const { merge, read } = load(storageOf(items));
-  assert.deepEqual([...merge(SAMPLE).played], ['news', 'level.shop', 'from-the-future']);
+  merge(SAMPLE);
   assert.equal(items['netsplit.played'], 'year town news level.shop from-the-future');
   assert.deepEqual(JSON.parse(items['netsplit.predictions']), { ...own, town: { answer: 'Yes', isRight: true } });
   assert.deepEqual([...read().predictions.keys()], ['news', 'town']);
-  assert.deepEqual(merge(SAMPLE), { played: new Set(), predictions: new Map(), practice: new Map(), ...NO_WORK });
+  const once = { ...items };
+  merge(SAMPLE);
+  assert.deepEqual(items, once);
 });
 
-test('practice scores are exported, and imported only for topics that have none', async () => {
-  const items = { 'netsplit.practice': 'merge=0 damaged' };
-  load(storageOf(items)).merge(await fromText(await toFragment(PRACTISED)));
-  assert.equal(items['netsplit.practice'], 'merge=0 delivery=0');
+test('an import keeps the better of two scores, and says which it kept', async () => {
+  const items = { 'netsplit.practice': 'quiz-1=1100 quiz-2=111 merge=1 delivery=11 same=10 damaged' };
+  const { read, merge, describeImport } = load(storageOf(items));
+  const theirs = load(storageOf({ 'netsplit.practice': 'quiz-1=1110 quiz-2=11110 merge=1101 delivery=101 same=10' })).read();
+  const [before, imported] = [read(), await fromText(await toFragment(theirs))];
+  merge(imported);
+  assert.equal(items['netsplit.practice'], 'quiz-1=1110 quiz-2=111 merge=1101 delivery=11 same=10');
+  assert.deepEqual(describeImport(before, imported, read(), []).split(/(?<=\.) /), [
+    'For the quiz of chapter 1, the imported score of 3 of 4 replaced this browser’s 2 of 4.',
+    'For the quiz of chapter 2, this browser kept its score of 3 of 3, because the imported 4 of 5 isn’t better.',
+    'For 1 practice topic, the imported results were better, and replaced this browser’s.',
+    'For 1 practice topic, this browser kept its results, because the imported ones weren’t better.',
+  ]);
+  const twoLinks = await fromText(`${await toFragment(before)} ${await toFragment(theirs)}`);
+  assert.deepEqual(twoLinks.practice, read().practice);
   await assert.rejects(fromText(codeOf('{"practice":[["merge","2"]]}')), /practice scores/);
 });
 
@@ -158,7 +160,7 @@ test('a file has the drafts but a link doesn’t, and an import never replaces o
   const [paxos, lock] = ['netsplit.exercise.paxos', 'netsplit.exercise.lock'];
   const source = '// größer ≥ 🙂\n'.repeat(12_000);
   const progress = load(storageOf({ [paxos]: source, [lock]: 'theirs' })).read();
-  assert.equal((await fromText(await toFragment(progress))).drafts.size, 0);
+  assert.equal((await fromText(await toFragment(progress))).students.length, 0);
   const imported = await fromFile(new Blob([await toFile(progress)]));
   const [items, full] = [{ [lock]: 'mine' }, {}];
   load(storageOf(items)).merge(imported);
@@ -166,7 +168,7 @@ test('a file has the drafts but a link doesn’t, and an import never replaces o
   assert.throws(() => load(storageOf(full, paxos)).merge(imported), /storage is full/);
   assert.deepEqual(full, {});
   await assert.rejects(fromText(codeOf('{"drafts":[["paxos",null]]}')), /list of drafts/);
-  await assert.rejects(toFile({ ...SAMPLE, drafts: new Map([['paxos', 'x'.repeat(1.5e6)]]) }), /too large/);
+  await assert.rejects(toFile({ ...SAMPLE, students: [{ name: '', drafts: new Map([['paxos', 'x'.repeat(1.5e6)]]), explanations: new Map() }] }), /too large/);
 });
 
 test('full or blocked storage changes nothing', () => {

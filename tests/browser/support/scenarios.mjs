@@ -4,23 +4,13 @@
 
 import { execFileSync } from 'node:child_process';
 
+import { generator } from './random.mjs';
+
 const ask = (...words) => JSON.parse(execFileSync(process.env.NETSPLIT_CLI, words, { encoding: 'utf8' }));
 
 // What the protocols and the schemes say of themselves, for clusters of three nodes; no scenario has fewer.
 const PROTOCOLS = ask('protocols', '--json').protocols;
 const PARTITIONERS = ask('partitioners', '--json');
-
-// mulberry32: small, and good enough to pick test cases.
-function generator(seed) {
-  let state = seed >>> 0;
-  return () => {
-    state = (state + 0x6d2b79f5) >>> 0;
-    let t = state;
-    t = Math.imul(t ^ (t >>> 15), t | 1);
-    t ^= t + Math.imul(t ^ (t >>> 7), t | 61);
-    return ((t ^ (t >>> 14)) >>> 0) / 2 ** 32;
-  };
-}
 
 export function randomScenario(seed) {
   const random = generator(seed);

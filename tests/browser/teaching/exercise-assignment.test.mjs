@@ -7,6 +7,7 @@ import { join } from 'node:path';
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control, netsplit } from '../support/lab.mjs';
+import { enterName } from '../support/progress.mjs';
 import { test } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -18,14 +19,16 @@ async function fromTeach(name, options) {
   return page;
 }
 
-async function tokenOf(page, name, source, result) {
+async function tokenOf(page, name, source, result, explanation = '') {
+  await enterName(page, name);
+  await control(page, 'assignment').getByText('Due on Friday.').waitFor();
+  await control(page, 'hand-in').locator('summary').click();
+  await control(page, 'explanation').fill(explanation);
   await page.locator('[data-editor] .cm-content').click();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.insertText(source);
   await control(page, 'run-tests').click();
   await control(page, 'token-result').getByText(result).waitFor();
-  await control(page, 'student').fill(name);
-  await page.waitForFunction((name) => document.querySelector('[data-control="token"]')?.value.includes(`:${name}:`), name);
   return control(page, 'token').inputValue();
 }
 
@@ -39,12 +42,11 @@ test('an exercise is assigned, solved on its page, and graded as on the command 
   await closePage(teacher);
 
   const student = await openPage(site.browser, link, { newcomer: true });
-  await control(student, 'assignment').getByText('Due on Friday.').waitFor();
-  await control(student, 'hand-in').locator('summary').click();
   const looping = await tokenOf(student, 'Eze', 'for (;;) {}', /passes 0 of/);
+  await control(student, 'switch-student').click();
   const partial = await tokenOf(student, 'Bo', solution('mistakes/no-sync'), /passes 1 of/);
-  await control(student, 'explanation').fill('It syncs before it replies.');
-  const solved = await tokenOf(student, 'Ana', solution('reference'), 'passes every test');
+  await control(student, 'switch-student').click();
+  const solved = await tokenOf(student, 'Ana', solution('reference'), 'passes every test', 'It syncs before it replies.');
   await assertGood(student, '[data-control="assignment"]');
   assertClean(student);
   await closePage(student);
