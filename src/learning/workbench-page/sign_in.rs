@@ -131,8 +131,8 @@ pub(crate) fn StudentBar(BarProps { student, exercise, on_student }: &BarProps) 
             if student.has_name() {
                 <p data-notice="student" tabindex="-1">
                     <span>{ texts::WORKING_AS }{ " " }<b translate="no">{ student.name().to_owned() }</b></span>
-                    { ask("correct-name", texts::CORRECT_NAME, Question::RightName) }
                     { ask("switch-student", texts::SWITCH_STUDENT, Question::Who) }
+                    { ask("correct-name", texts::CORRECT_NAME, Question::RightName) }
                 </p>
             } else if student::has_named_work(exercise) {
                 <p data-notice="student" tabindex="-1">

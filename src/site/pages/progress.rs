@@ -75,8 +75,8 @@ fn export() -> Html {
             <h2>{ "Export to another browser" }</h2>
             <p id="no-progress" class="note">{ "There’s nothing to export yet. Finish a scene or solve a level first." }</p>
             <div id="export" hidden=true>
-                <label>{ "Open this link in the other browser" }<input id="progress-link" readonly=true /></label>
                 <label hidden=true>{ "Whose work goes into the file?" }<select id="progress-student" required=true></select></label>
+                <label>{ "Open this link in the other browser" }<input id="progress-link" readonly=true /></label>
                 <div class="actions">
                     <button class="action filled" data-control="copy-progress" aria-live="polite">{ "Copy link" }</button>
                     <button class="action" data-control="download-progress">{ "Download a file" }</button>

@@ -46,7 +46,7 @@
     try {
       const all = progressStorage.read();
       offer(progressStorage.namesIn(all));
-      for (const [noun, count] of Object.entries(progressSummary.countsOf(chosenProgress(), cards))) {
+      for (const [noun, count] of Object.entries(progressSummary.countsOf(whose.value ? chosenProgress() : all, cards))) {
         document.querySelector(`[data-count="${noun}"]`).textContent = String(count);
       }
       link.value = `${address}#${await progressCode.toFragment(all)}`;
