@@ -6,6 +6,7 @@
 use gloo::events::EventListener;
 use netsplit_browser::{add_played, warn_unless_saved};
 use netsplit_exercises::{Exercise, address};
+use netsplit_gradebook::assignment::token::is_same_name;
 use netsplit_workbench::draft::Draft;
 use yew::Callback;
 
@@ -35,9 +36,14 @@ pub(crate) fn announce() {
     }
 }
 
-fn entry() -> Entry {
+/// The present student's comes first. The others stay, because their code may have no other copy.
+fn entries() -> Vec<Entry> {
     let state = browser::window().history().and_then(|history| history.state()).ok();
     state.and_then(|state| serde_json::from_str(&state.as_string()?).ok()).unwrap_or_default()
+}
+
+fn entry() -> Entry {
+    entries().into_iter().next().unwrap_or_default()
 }
 
 /// The student who was working here before a reload, or before the user went back.
@@ -45,10 +51,17 @@ pub(crate) fn student() -> Student {
     Student::new(&entry().0)
 }
 
-/// Gives the history entry to this student. Its code stays only if they wrote it, but a link's solution opens again.
-pub(crate) fn switch_to(student: &Student, is_author: bool) {
-    let (_, own, shared) = if is_author { entry() } else { Entry::default() };
-    write(&(student.name().to_owned(), own, shared), None);
+pub(crate) fn switch_to(student: &Student) {
+    let mut all = entries();
+    let known = all.iter().position(|(name, ..)| is_same_name(name, student.name()));
+    let (_, own, shared) = known.map(|index| all.remove(index)).unwrap_or_default();
+    all.insert(0, (student.name().to_owned(), own, shared));
+    write(&all, None);
+}
+
+pub(crate) fn rename_to(student: &Student) {
+    let (_, own, shared) = entry();
+    replace_entry((student.name().to_owned(), own, shared), None);
 }
 
 /// Also returns why the link's solution can't be opened.
@@ -88,11 +101,15 @@ pub(crate) fn remember(student: &Student, draft: &Draft, own: Option<&str>) {
     }
     parts.retain(|part| !part.is_empty() && (draft.is_shared() || !is_code(part)));
     let fragment = if parts.is_empty() { String::new() } else { format!("#{}", parts.join("&")) };
-    write(&state, Some(&(browser::address() + &fragment)));
+    replace_entry(state, Some(&(browser::address() + &fragment)));
 }
 
-fn write(state: &Entry, address: Option<&str>) {
-    let text = serde_json::to_string(state).unwrap_or_default();
+fn replace_entry(entry: Entry, address: Option<&str>) {
+    write(&std::iter::once(entry).chain(entries().into_iter().skip(1)).collect::<Vec<_>>(), address);
+}
+
+fn write(entries: &[Entry], address: Option<&str>) {
+    let text = serde_json::to_string(entries).unwrap_or_default();
     if let Ok(history) = browser::window().history() {
         // If the browser refuses, the next edit tries again.
         let _ = history.replace_state_with_url(&text.into(), "", address);

@@ -1,7 +1,6 @@
 //! Asks who is working, so that students who share a browser each see only their own work.
 
 use gloo::events::EventListener;
-use netsplit_gradebook::assignment::token::is_same_name;
 use netsplit_gradebook::assignment::{WORDS, exercises};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -81,7 +80,7 @@ fn NameForm(props: &FormProps) -> Html {
     };
     html! {
         <form class="assignment token-form sign-in" {onsubmit}>
-            <p>{ if props.question == Question::Who { texts::ENTER_NAME } else { texts::ENTER_RIGHT_NAME } }</p>
+            <p>{ if props.question == Question::Who { texts::ENTER_NAME.to_owned() } else { texts::enter_right_name(props.student.name()) } }</p>
             <p class="token">
                 <label>
                     { texts::NAME }
@@ -98,10 +97,10 @@ fn NameForm(props: &FormProps) -> Html {
 }
 
 fn answer(question: Question, student: &Student, name: &str) -> Result<Student, RenameError> {
-    let is_author = question == Question::RightName || is_same_name(student.name(), name);
-    let next = if question == Question::RightName { student.renamed(name)? } else { Student::new(name) };
-    saving::switch_to(&next, is_author);
-    Ok(next)
+    match question {
+        Question::Who => Ok(Student::new(name)).inspect(saving::switch_to),
+        Question::RightName => student.renamed(name).inspect(saving::rename_to),
+    }
 }
 
 #[derive(PartialEq, Properties)]

@@ -1,6 +1,5 @@
 //! A student, and the work that the browser keeps under their name (`static/scripts/students/work.js`).
 
-use netsplit_gradebook::assignment::token::is_same_name;
 use wasm_bindgen::prelude::*;
 use yew::AttrValue;
 
@@ -75,7 +74,7 @@ impl Student {
     /// Moves all of the student's work to another name.
     pub(crate) fn renamed(&self, name: &str) -> Result<Self, RenameError> {
         let name = name.trim();
-        if !is_same_name(self.name(), name) && spelling(name).is_ok_and(|known| known.is_some()) {
+        if spelling(name).ok().flatten().is_some_and(|known| known != self.name()) {
             return Err(RenameError::Taken);
         }
         rename(self.name(), name).unwrap_or(false).then(|| Self::new(name)).ok_or(RenameError::NotSaved)

@@ -109,15 +109,15 @@ netsplit_texts::texts! {
 // The student of an assignment.
 netsplit_texts::texts! {
     ENTER_NAME = "Enter your name to start, or to continue your work. This browser saves your work under that name, and your token includes it.";
-    ENTER_RIGHT_NAME = "Enter your name as it should be. Your work on every exercise moves to that name.";
+    enter_right_name(name) = "Enter the correct name, and {name}’s work on every exercise moves to it. If you aren’t {name}, select “Switch student” instead.";
     NAME_IS_TAKEN = "This browser already has work under that name. If it is yours, cancel, and select “Switch student”.";
     NAME_NOT_SAVED = "The name couldn’t be changed, because this browser’s storage is full or turned off.";
     WORKING_AS = "Student:";
     SWITCH_STUDENT = "Switch student";
     CORRECT_NAME = "Correct the name";
-    HAS_NAMED_WORK = "This browser has work on this exercise under a student’s name.";
+    HAS_NAMED_WORK = "This browser has work on this exercise that was saved under a student’s name.";
     OPEN_OWN_WORK = "Enter your name";
-    HAS_UNNAMED_WORK = "This browser has work on this exercise without a name.";
+    HAS_UNNAMED_WORK = "This browser has work on this exercise that was saved without a name.";
     USE_UNNAMED_WORK = "Continue that work";
     CANCEL = "Cancel";
     NAME = "Your name or student number";

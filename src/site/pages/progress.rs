@@ -76,6 +76,9 @@ fn export() -> Html {
             <p id="no-progress" class="note">{ "There’s nothing to export yet. Finish a scene or solve a level first." }</p>
             <div id="export" hidden=true>
                 <label hidden=true>{ "Whose work goes into the file?" }<select id="progress-student" required=true></select></label>
+                <label class="check" hidden=true>
+                    <input id="progress-unnamed" type="checkbox" />{ "Include drafts, attempts and slides that have no name" }
+                </label>
                 <label>{ "Open this link in the other browser" }<input id="progress-link" readonly=true /></label>
                 <div class="actions">
                     <button class="action filled" data-control="copy-progress" aria-live="polite">{ "Copy link" }</button>

@@ -45,14 +45,13 @@ const progressStorage = (() => {
   }
 
   /**
-   * Leaves out every other student's work. Work without a name goes with a student's only if there is no other student who may have
-   * written it.
+   * Leaves out every other student's work.
    * @param {Progress} progress
-   * @param {string} name empty for the work without a name
+   * @param {string} name empty for no student
+   * @param {boolean} hasUnnamed whether to keep the work without a name, which anyone may have written
    * @returns {Progress}
    */
-  function only(progress, name) {
-    const hasUnnamed = namesIn(progress).length === 1 || !idOf(name);
+  function only(progress, name, hasUnnamed) {
     const isTheirs = (/** @type {string} */ owner) => (idOf(owner) ? idOf(owner) === idOf(name) : hasUnnamed);
     return {
       ...progress,

@@ -6,6 +6,7 @@
   const pasted = document.querySelector('textarea#pasted-link');
   const chooser = document.querySelector('input#progress-file');
   const whose = document.querySelector('select#progress-student');
+  const unnamed = document.querySelector('input#progress-unnamed');
   const result = document.querySelector('p#import-result');
   /** @param {string} name */
   const control = (name) => /** @type {HTMLButtonElement} */ (document.querySelector(`[data-control="${name}"]`));
@@ -34,18 +35,26 @@
   function offer(names) {
     if (JSON.stringify(names) === offered) return;
     offered = JSON.stringify(names);
-    const options = [...names.sort(new Intl.Collator().compare), ''].map((name) => new Option(name || 'Work without a name', CHOSEN + name));
+    const options = [...names.sort(new Intl.Collator().compare), ''].map((name) => new Option(name || 'No student', CHOSEN + name));
     for (const option of options) option.translate = option.value === CHOSEN;
     whose.replaceChildren(...(names.length > 1 ? [new Option('Choose a student', '')] : []), ...options);
     whose.closest('label').hidden = !names.length;
+    choose();
   }
 
-  const chosenProgress = () => progressStorage.only(progressStorage.read(), whose.value.slice(CHOSEN.length));
+  /** Work without a name goes with a student's by default only if no other student may have written it. */
+  function choose() {
+    unnamed.checked = whose.value === CHOSEN || progressStorage.namesIn(progressStorage.read()).length === 1;
+  }
+
+  const chosenProgress = () => progressStorage.only(progressStorage.read(), whose.value.slice(CHOSEN.length), unnamed.checked);
 
   async function show() {
     try {
       const all = progressStorage.read();
       offer(progressStorage.namesIn(all));
+      const { students, slides, unfinished } = progressStorage.only(all, '', true);
+      unnamed.closest('label').hidden = whose.value.length <= CHOSEN.length || ![students, slides, unfinished].some((list) => list.length);
       for (const [noun, count] of Object.entries(progressSummary.countsOf(whose.value ? chosenProgress() : all, cards))) {
         document.querySelector(`[data-count="${noun}"]`).textContent = String(count);
       }
@@ -101,7 +110,11 @@
     }
   });
   link.addEventListener('focus', () => link.select());
-  whose.addEventListener('change', show);
+  whose.addEventListener('change', () => {
+    choose();
+    show();
+  });
+  unnamed.addEventListener('change', show);
 
   control('download-progress').addEventListener('click', async () => {
     if (!whose.reportValidity()) return;

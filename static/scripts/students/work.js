@@ -18,7 +18,7 @@ const studentWork = (() => {
    * Case and spacing don't tell students apart, as in the lab (`is_same_name`).
    * @param {string} name
    */
-  const idOf = (name) => name.toLowerCase().trim().split(/\s+/).join(' ');
+  const idOf = (name) => name.normalize().toLowerCase().trim().split(/\s+/).join(' ');
 
   /** @type {(works: StudentWork[], name: string) => StudentWork | undefined} */
   const find = (works, name) => works.find((work) => idOf(work.name) === idOf(name));
@@ -114,15 +114,15 @@ const studentWork = (() => {
    * @returns {[string, string | null][]}
    */
   function changesFor(works) {
-    /** @type {Map<string, string | null>} */
+    /** @type {Map<string, string>} */
     const changes = new Map();
     for (const work of works.filter(hasAny)) {
       if (idOf(work.name)) changes.set(NAMED + idOf(work.name), JSON.stringify(toRow(work)));
       else for (const kind of KINDS) for (const [id, text] of work[kind]) changes.set(UNNAMED[kind] + id, text);
     }
-    // The earlier names go last, or another tab would briefly see their students' work without a name.
-    for (const key of local.keys().sort()) if (!changes.has(key) && (isNumberedKey(key) || readNamed(key))) changes.set(key, null);
-    return [...changes];
+    const removed = local.keys().sort().filter((key) => !changes.has(key) && (isNumberedKey(key) || readNamed(key)));
+    // Removals come first, so that moving work needs no room for two copies. Sorted, the earlier names outlast their students' work.
+    return [...removed.map((key) => /** @type {[string, null]} */ ([key, null])), ...changes];
   }
 
   /** @type {(name: string, kind: WorkKind, exercise: string) => string | undefined} */

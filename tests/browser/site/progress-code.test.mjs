@@ -77,7 +77,7 @@ test('a file restores everything that the reader wrote, and a link has none of i
   const link = await fromText(await toFragment(progress));
   assert.deepEqual(link, { ...link, ...NO_WORK });
   const other = load(storageOf({}));
-  const imported = await fromFile(new Blob([await toFile(other.only(progress, 'Ana Kovač'))]));
+  const imported = await fromFile(new Blob([await toFile(other.only(progress, 'Ana Kovač', true))]));
   for (let time = 0; time < 2; time++) other.merge(imported);
   assert.deepEqual(other.read(), progress);
   assert.deepEqual(progress.students, [{

@@ -10,14 +10,14 @@ import { test } from '../support/tiers.mjs';
 const EXERCISE = 'survive-a-crash';
 /** Reloads the page, so that nothing but the storage is left of earlier steps. */
 const open = (items, full) => load(storageOf(items, full));
-const exported = (page, name) => page.toFile(page.only(page.read(), name));
+const exported = (page, name, hasUnnamed = false) => page.toFile(page.only(page.read(), name, hasUnnamed));
 const importInto = async (page, file) => page.merge(await page.fromText(file));
 /** Everything in a file, as plain text. */
 const contentOf = (file) => decodeURIComponent(Buffer.from(/\.1\.j([\w-]+)\./.exec(file.replaceAll('\n', ''))[1], 'base64url').toString());
 
 test('three students who take turns in two browsers each end with exactly their own work', async () => {
   // One name begins with another, and one has a number like the keys of earlier releases.
-  const students = [['Ana', ' ANA '], ['Ana Kovač', 'ana  kovač'], ['Bo.2', 'bo.2']];
+  const students = [['Ana', ' ANA '], ['Ana Kovač', 'ana  kovac\u030c'], ['Bo.2', 'bo.2']];
   const places = ['drafts', 'explanations'].flatMap((kind) => [EXERCISE, 'paxos'].map((id) => `${kind} ${id}`));
   const seen = { additions: 0, conflicts: 0, sharedExports: 0 };
   for (let seed = 0; seed < 30; seed++) {
@@ -45,7 +45,7 @@ test('three students who take turns in two browsers each end with exactly their 
         assert.deepEqual((content.match(/by-\d-\d+/g) ?? []).sort(), [...own.values()].sort(), `seed ${seed}, turn ${turn}`);
         const names = page.namesIn(await page.fromText(file));
         assert.deepEqual(names.map(page.work.idOf), own.size ? [page.work.idOf(name)] : []);
-        if (student !== 1) assert.doesNotMatch(content, /kovač/i);
+        if (student !== 1) assert.doesNotMatch(content, /kova/i);
         if (student !== 2) assert.doesNotMatch(content, /bo\.2/i);
         seen.sharedExports += Number(page.namesIn(page.read()).length === 3);
         await importInto(open(browsers[1 - here]), file);
@@ -96,15 +96,13 @@ test('numbered work whose name is missing or repeated gets a name of its own', (
   assert.deepEqual(found, [['', 'draft'], ['Bo', 'draft.2'], ['bo (2)', 'draft.3'], ['Student 4', 'draft.4']]);
 });
 
-test('work without a name goes into a student’s file only if there is no other student', async () => {
-  const items = { 'netsplit.exercise.paxos': 'practice', 'netsplit.present': 'scene.news' };
-  const hasUnnamed = async (name) => contentOf(await exported(open(items), name)).match(/practice"|scene\.news/g)?.length === 2;
-  open(items).work.set('Ana', 'drafts', EXERCISE, 'mine');
-  assert.ok(await hasUnnamed('Ana'));
-  open(items).work.set('Bo', 'drafts', EXERCISE, 'mine');
-  assert.doesNotMatch(contentOf(await exported(open(items), 'Ana')), /practice|scene\.news/);
-  assert.ok(await hasUnnamed(''));
-  assert.doesNotMatch(contentOf(await exported(open(items), '')), /Ana|Bo|mine/);
+test('work without a name goes into a file only on request', async () => {
+  const items = { 'netsplit.exercise.paxos': 'by-anyone', 'netsplit.present': 'by-teacher', 'netsplit.unfinished': 'attempt 1  #/task/a/b c  by-someone\n' };
+  for (const name of ['Ana', 'Bo']) open(items).work.set(name, 'drafts', EXERCISE, `by-${name}`);
+  const authors = async (...choice) => contentOf(await exported(open(items), ...choice)).match(/(?<=by-)\w+/g).sort().join(' ');
+  assert.equal(await authors('Ana', false), 'Ana');
+  assert.equal(await authors('Ana', true), 'Ana anyone someone teacher');
+  assert.equal(await authors('', true), 'anyone someone teacher');
 });
 
 test('a name can be corrected, but not to another student’s, and a refused write changes nothing', () => {

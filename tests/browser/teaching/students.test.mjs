@@ -20,11 +20,12 @@ async function openWith(items, path) {
 }
 
 test('a file has the chosen student’s work, which stays theirs in another student’s browser', async () => {
-  const school = await openWith(SHARED_BROWSER.storage, 'progress/');
+  const school = await openWith({ ...SHARED_BROWSER.storage, 'netsplit.present': 'scene.news' }, 'progress/');
   await control(school, 'download-progress').click();
   await expect(school.locator('#progress-student')).toBeFocused();
-  await assertGood(school);
   await school.selectOption('#progress-student', { label: 'Ana Kovač' });
+  await expect(school.getByRole('checkbox')).not.toBeChecked();
+  await assertGood(school);
   const [download] = await Promise.all([school.waitForEvent('download'), control(school, 'download-progress').click()]);
 
   const page = await openWith({ 'netsplit.exercise.survive-a-crash': '// Practice' }, ASSIGNED_EXERCISE);

@@ -66,7 +66,7 @@ fn submission(lab: &Lab, handle: &Handle) -> Html {
     let is_unsolved =
         lab.teach.assignments.batch(Batch::Own).marks.first().is_some_and(|own| !own.is_solved());
     html! {
-        <details id={FORM} data-control="hand-in" ontoggle={show_form}>
+        <details id={FORM} data-control="hand-in" ontoggle={show_form} onfocusin={unfinished::finish_name(handle)}>
             <summary>{ texts::GET_TOKEN }</summary>
             if is_unsolved { <p class="small" data-control="token-unsolved">{ texts::TOKEN_IS_UNSOLVED }</p> }
             { words_field(handle, ("student", texts::NAME_OR_NUMBER.to_owned(), &draft.name), name) }

@@ -24,7 +24,7 @@ pub(crate) fn offer_bar(handle: &Handle) -> Html {
         (texts::HAS_ATTEMPT, texts::CONTINUE_ATTEMPT, "continue-attempt")
     };
     html! {
-        <section class="unfinished-bar" aria-label={texts::UNFINISHED_WORK}>
+        <section class="unfinished-bar" aria-label={texts::UNFINISHED_WORK} onfocusin={finish_name(handle)}>
             if asks_name {
                 <p>{ texts::ENTER_NAME }</p>
                 { words_field(handle, ("returning-student", texts::NAME_OR_NUMBER.to_owned(), &lab.teach.assignments.draft().name), name) }
@@ -36,6 +36,11 @@ pub(crate) fn offer_bar(handle: &Handle) -> Html {
             { press("start-afresh", texts::START_AFRESH, handle.press(|lab, _| lab.teach.unfinished.decline_offer())) }
         </section>
     }
+}
+
+/// The listener for an element that has the field for the student's name.
+pub(crate) fn finish_name(handle: &Handle) -> yew::Callback<yew::FocusEvent> {
+    handle.on(|lab, _, _| lab.teach.unfinished.finish_name(&lab.teach.assignments.draft().name))
 }
 
 /// The other attempts on the student's card, or the other drafts in the teacher's panel.

@@ -28,6 +28,8 @@ pub struct Unfinished {
     tracked: Option<Open>,
     /// The id of the entry that the next change replaces.
     entry: Option<u64>,
+    /// The name before the present edit of its field. Its entry stays if the name changes, because another student may be typing.
+    finished_name: String,
     offer: Option<Work>,
     /// Whether the blank that was opened has attempts that need their student's name.
     asks_name: bool,
@@ -77,6 +79,11 @@ impl Unfinished {
 
     pub fn asks_name(&self) -> bool {
         self.asks_name
+    }
+
+    /// Call it before each edit of the student's name, but not before each letter.
+    pub fn finish_name(&mut self, name: &str) {
+        name.clone_into(&mut self.finished_name);
     }
 
     /// The work stays in the list.
@@ -222,7 +229,9 @@ impl Unfinished {
 
     /// Stores work in place of the entry that it grew from.
     pub(crate) fn store(&mut self, out: &mut Outbox, work: &Work) {
-        let Some(list) = list::with(&self.list, work, self.entry) else {
+        let is_anothers = |old: &Work| !old.is_shown_to(&work.name) && old.is_shown_to(&self.finished_name);
+        let replaced = self.entry.filter(|id| !self.find(work.kind, *id).is_some_and(is_anothers));
+        let Some(list) = list::with(&self.list, work, replaced) else {
             return self.warn(out, work.kind, texts::NO_ROOM);
         };
         (self.list, self.entry) = (list, Some(work.id));

@@ -133,6 +133,22 @@ fn an_attempt_with_a_name_is_hidden_until_that_name_is_entered() {
 }
 
 #[test]
+fn a_student_keeps_their_attempt_when_the_next_one_types_over_their_name() {
+    let mut tab = Tab::open(&assignment("One tab"));
+    tab.crash(0);
+    tab.enter_name("Ana");
+    tab.does(|lab| lab.teach.unfinished.finish_name("Ana"));
+    for _ in 0..3 {
+        tab.does(|lab| {
+            lab.teach.assignments.change_draft(&mut lab.workspace.out, |draft| _ = draft.name.pop())
+        });
+    }
+    tab.enter_name("Bo");
+    let list = crate::teach::unfinished::list::read(&stored(STORED).expect("both are stored"));
+    assert_eq!(list.iter().map(|work| work.name.as_str()).collect::<Vec<_>>(), ["Bo", "Ana"]);
+}
+
+#[test]
 fn a_slip_or_a_fresh_start_keeps_the_earlier_attempt() {
     let link = assignment("Slips");
     let attempt = Tab::open(&link).crash(0);
