@@ -17,6 +17,9 @@ concurrency:
   group: release-${{ inputs.tag || github.ref_name }}
   cancel-in-progress: false
 
+env:
+  TAG: ${{ inputs.tag || github.ref_name }}
+
 defaults:
   run:
     shell: bash
@@ -32,9 +35,25 @@ jobs:
         with:
           persist-credentials: false
       - name: Compare the tag with the version
-        env:
-          TAG: ${{ inputs.tag || github.ref_name }}
         run: ./.ci/check-tag "$TAG"
+
+  # A run that is started by hand has no tag yet. GitHub can refuse to tag a commit that is no longer a branch's head, so this
+  # doesn't wait for the tests. A tag that a workflow creates starts no second run.
+  tag:
+    needs: version
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    permissions:
+      contents: write
+    steps:
+      - name: Create the tag unless it exists
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          if ! gh api "repos/$GH_REPO/git/ref/tags/$TAG" --silent 2> /dev/null; then
+            gh api "repos/$GH_REPO/git/refs" -f ref="refs/tags/$TAG" -f sha="$GITHUB_SHA" --silent
+          fi
 
   test:
     needs: version
@@ -58,7 +77,7 @@ jobs:
       - run: make package-site
       - uses: actions/upload-artifact@v7
         with:
-          name: site
+          name: package-site
           path: target/packages/
           if-no-files-found: error
 
@@ -90,13 +109,13 @@ jobs:
       - run: .ci/package-cli target/packages ${{ matrix.target }}
       - uses: actions/upload-artifact@v7
         with:
-          name: command-${{ matrix.os }}
+          name: package-command-${{ matrix.os }}
           path: target/packages/
           if-no-files-found: error
 
-  # The only job that may write. It runs none of the repository's code.
+  # Only this job and `tag` may write, and neither runs any of the repository's code.
   attach:
-    needs: [test, site, command]
+    needs: [tag, test, site, command]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
@@ -104,6 +123,8 @@ jobs:
     steps:
       - uses: actions/download-artifact@v8
         with:
+          # After a rerun, the artifacts also include the screenshots of the tests that failed.
+          pattern: package-*
           path: packages
           merge-multiple: true
       # GitHub may lock a release once it is published. `gh release create` therefore uploads to a draft, and publishes it last.
@@ -111,13 +132,13 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
-          TAG: ${{ inputs.tag || github.ref_name }}
         run: |
-          if tagged=$(gh api "repos/$GH_REPO/commits/tags/$TAG" --jq .sha 2> /dev/null) && [ "$tagged" != "$GITHUB_SHA" ]; then
+          tagged=$(gh api "repos/$GH_REPO/commits/tags/$TAG" --jq .sha)
+          if [ "$tagged" != "$GITHUB_SHA" ]; then
             echo "::error::The tag $TAG names another commit than the one that was built. Raise the version, and use its tag."
             exit 1
           elif ! gh release view "$TAG" > /dev/null; then
-            gh release create "$TAG" packages/* --target "$GITHUB_SHA" --generate-notes
+            gh release create "$TAG" packages/* --verify-tag --generate-notes
           elif ! gh release upload "$TAG" packages/* --clobber; then
             echo "::error::The files couldn't be added to the release $TAG. If it is immutable, raise the version and use its tag."
             exit 1
