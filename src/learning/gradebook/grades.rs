@@ -284,8 +284,8 @@ impl<'a> Gradebook<'a> {
 
     fn remark_on_newer_tests(&mut self, marks: &[Mark]) {
         for row in &mut self.rows {
-            if row.token.is_some_and(|token| marks[token].fails_newer_tests()) {
-                row.remark(texts::FAILS_NEWER_TESTS);
+            for sentence in row.token.into_iter().flat_map(|token| marks[token].remarks_on_newer_tests()) {
+                row.remark(&sentence);
             }
         }
     }

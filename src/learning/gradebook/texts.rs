@@ -85,7 +85,6 @@ texts! {
     several_names(names) = "These submissions count as one student’s, but have different names: {names}.";
     same_token(name) = "Same token as {name}.";
     same_source(name) = "Same code as {name}.";
-    FAILS_NEWER_TESTS = "This code fails tests that were added after the assignment was set. The grade isn’t affected.";
     IS_STARTER = "This is the unchanged starter.";
     SAME_NAME = "Another submission has the same name, and nothing shows whether it is the same student.";
 

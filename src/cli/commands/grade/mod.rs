@@ -48,6 +48,9 @@ pub(crate) fn grade(
     }
     let is_exercise = matches!(marking, Marking::Solutions { .. });
     let mut marks = marking.marks(&all, watcher)?;
+    for mark in &marks {
+        error.extend(mark.remarks_on_newer_tests().map(|remark| format!("{}: {remark}\n", mark.name)));
+    }
     if let Some(root) = site_root(link).filter(|_| is_exercise) {
         marks.iter_mut().for_each(|mark| complete_addresses(mark, root));
     }
@@ -72,6 +75,7 @@ fn complete_addresses(mark: &mut Mark, root: &str) {
 #[cfg(test)]
 mod tests {
     use netsplit_gradebook::assignment::Assignment;
+    use netsplit_gradebook::assignment::exercises::solution_link;
     use netsplit_gradebook::assignment::token::Token;
     use netsplit_scenario::link::open;
 
@@ -111,6 +115,26 @@ mod tests {
         let failing_run = bo.rsplit(',').next().expect("it has columns");
         assert!(failing_run.starts_with("https://your.host/lab/#/lab/3."), "{bo}");
         assert_eq!(netsplit(&["run", failing_run, "--fail-on", "linearizable"]).code, 1);
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn a_grade_that_newer_tests_would_lower_gets_a_remark_in_every_form_of_output() {
+        let source = "const serve = (kind, run) => node.serve(kind, (r) => (node.id === 'n2' ? run(r) : r.redirect('n2')));
+            const values = {};
+            serve('write', (r) => { values[r.key] = r.value; r.reply(); });
+            serve('read', (r) => r.reply(values[r.key] ?? null));";
+        let id = "last-writer-wins";
+        let task =
+            format!("#/task/{}", Assignment::of_exercise(id).code().replace("exercise.4.", "exercise.3."));
+        let token = Token::new("Eze", &solution_link(id, source)).to_string();
+        for (flags, row) in [(&[][..], "\n\"Eze\",1,"), (&["--gradebook"], ",1,Solved,")] {
+            let reply = with_files(&[&["grade", &task, "eze.txt"], flags].concat(), &[("eze.txt", &token)]);
+            assert!(
+                reply.out.contains(row) && reply.error.contains("fails tests that were added"),
+                "{reply:?}"
+            );
+        }
     }
 
     #[test]

@@ -17,6 +17,8 @@ const EVENTS: u64 = 5_000_000;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Reached {
     pub holds: bool,
+    /// Whether it holds only because an older assignment's condition ignores requests that are still waiting.
+    pub is_met_by_waiting: bool,
     /// The measurements in words, from the worst run.
     pub measured: String,
     /// The value of the condition's first measure in that run.
@@ -83,9 +85,13 @@ pub fn judge(terms: &Terms, cluster: &Scenario) -> Result<Vec<Reached>, String> 
                     condition.measures(&mut |measure| names.push(&measure.name));
                     now.victim = names.iter().find_map(|name| victim::find(name, &mut session));
                 }
+                // Any run can miss the newer condition, and not only the one that is the worst by the older one.
+                let misses_newer = so_far.is_met_by_waiting
+                    || goal.newer_condition().is_some_and(|newer| !measure(&newer, &mut session).holds);
                 if is_worse || index == 0 {
                     *so_far = now;
                 }
+                so_far.is_met_by_waiting = so_far.holds && misses_newer;
             }
         }
     }

@@ -194,6 +194,15 @@ impl Mark {
         (1..).zip(self.judged.iter().flatten()).filter(|(_, goal)| !goal.holds).map(|(number, _)| number)
     }
 
+    /// A sentence for each result that a newly created assignment would no longer accept.
+    pub fn remarks_on_newer_tests(&self) -> impl Iterator<Item = String> {
+        let goals = (1..).zip(self.judged.iter().flatten()).filter(|(_, goal)| goal.is_met_by_waiting);
+        let code = self.tested.as_ref().filter(|tested| tested.fails_newer_tests);
+        goals
+            .map(|(number, _)| texts::met_by_waiting(number))
+            .chain(code.map(|_| texts::FAILS_NEWER_TESTS.to_owned()))
+    }
+
     /// A link to the submitted cluster without its title and note, which might identify the student.
     pub fn nameless(&self) -> Option<String> {
         Some(link_of(Scenario { title: String::new(), ..settled(open(&self.link).ok()?, false) }))

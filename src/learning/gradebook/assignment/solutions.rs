@@ -32,20 +32,15 @@ pub struct Tested {
     /// Sentences that name the failed tests, and say why the first one failed.
     pub details: String,
     /// The address of that failure in the lab, from the site's root. It is empty after a pass, unless
-    /// the solution fails a run that is newer than its assignment.
+    /// the solution fails newer tests.
     pub failing_run: String,
+    /// Whether it fails a run of today's tests that its assignment's edition lacks, or lets it pass.
+    pub fails_newer_tests: bool,
     pub is_starter: bool,
     pub has_partial_credit: bool,
     /// How many of the tests that the starter fails it passes, and the number of those tests. `None` after a pass, or if it
     /// fails the first test, because a script that does nothing violates few guarantees.
     pub progress: Option<(usize, usize)>,
-}
-
-impl Mark {
-    /// Whether the solution passes its assignment's tests, but would fail those of a new assignment.
-    pub fn fails_newer_tests(&self) -> bool {
-        self.is_solved() && self.tested.as_ref().is_some_and(|tested| !tested.failing_run.is_empty())
-    }
 }
 
 impl Solution {
@@ -110,7 +105,10 @@ pub fn test_names(exercise: &Exercise) -> impl Iterator<Item = &str> {
 
 /// Tests one solution, one run at a time.
 pub struct Testing {
+    /// With the rules of the assignment's edition.
     exercise: Exercise,
+    /// With today's rules, if they are stricter.
+    stricter: Option<Exercise>,
     /// The source, or the mark of a token that has none for this exercise.
     source: Result<String, Mark>,
     /// Whether each fixed test has passed so far.
@@ -119,14 +117,19 @@ pub struct Testing {
     runs: u32,
     /// A failure after this many runs gets a remark, and doesn't change the grade.
     graded_runs: u32,
-    first_failure: Option<Failure>,
+    /// The first failure that counts for the grade.
+    failure: Option<Failure>,
+    /// The first failure that only a newer edition would count.
+    newer_failure: Option<Failure>,
 }
 
 impl Testing {
     /// Fails if there is no such exercise.
     pub fn new(solution: &Solution) -> Result<Self, String> {
         let mut exercise = open(&solution.exercise)?;
-        exercise.forbids_redirects &= solution.edition == Edition::Current;
+        let is_lenient = exercise.forbids_redirects && solution.edition != Edition::Current;
+        let stricter = is_lenient.then(|| exercise.clone());
+        exercise.forbids_redirects &= !is_lenient;
         let refuse = |link: String, why: &str| Err(mark(&exercise, link, Err(why.to_owned())));
         let source = match exercises::unpack(&solution.link) {
             _ if solution.is_for_other_assignment => refuse(String::new(), texts::OTHER_LINK),
@@ -145,7 +148,16 @@ impl Testing {
             None => refuse(String::new(), texts::EDITED),
         };
         let graded_runs = solution.edition.runs(&exercise);
-        Ok(Self { exercise, source, tests: Vec::new(), runs: 0, graded_runs, first_failure: None })
+        Ok(Self {
+            exercise,
+            stricter,
+            source,
+            tests: Vec::new(),
+            runs: 0,
+            graded_runs,
+            failure: None,
+            newer_failure: None,
+        })
     }
 
     /// Plays the next run, or returns the mark if there is none. An error is a problem of the engine, and says nothing about
@@ -155,16 +167,32 @@ impl Testing {
             Ok(source) => source,
             Err(mark) => return Ok(Some(mark.clone())),
         };
-        let grader = Grader::new(&self.exercise, source)?;
-        if self.tests.len() < self.exercise.tests.len() {
-            let failure = grader.test(self.tests.len())?;
-            self.tests.push(failure.is_none());
-            self.first_failure = self.first_failure.take().or(failure);
-        } else if self.first_failure.is_none() && self.runs < self.exercise.search.runs {
-            self.first_failure = grader.search(self.runs)?;
-            self.runs += 1;
-        } else {
+        let is_fixed = self.tests.len() < self.exercise.tests.len();
+        let is_graded = is_fixed || self.runs < self.graded_runs;
+        let seeks_newer_failure = self.newer_failure.is_none() && self.runs < self.exercise.search.runs;
+        if !is_fixed && (self.failure.is_some() || !is_graded && !seeks_newer_failure) {
             return self.mark(source).map(Some);
+        }
+        let play = |exercise: &Exercise| {
+            let grader = Grader::new(exercise, source)?;
+            if is_fixed { grader.test(self.tests.len()) } else { grader.search(self.runs) }
+        };
+        let stricter = self.stricter.as_ref().filter(|_| self.newer_failure.is_none());
+        let failure = play(stricter.unwrap_or(&self.exercise))?;
+        // A run that passes the stricter rules also passes the edition's, so only a failure is played again.
+        let graded_failure = match &failure {
+            Some(_) if !is_graded => None,
+            Some(_) if stricter.is_some() => play(&self.exercise)?,
+            _ => failure.clone(),
+        };
+        if is_fixed {
+            self.tests.push(graded_failure.is_none());
+        } else {
+            self.runs += 1;
+        }
+        match graded_failure {
+            Some(_) => self.failure = self.failure.take().or(graded_failure),
+            None => self.newer_failure = self.newer_failure.take().or(failure),
         }
         Ok(None)
     }
@@ -185,13 +213,12 @@ impl Testing {
     }
 
     fn mark(&self, source: &str) -> Result<Mark, String> {
-        let graded_failure = self.first_failure.as_ref().filter(|_| self.runs <= self.graded_runs);
-        let results = self.tests.iter().copied().chain([graded_failure.is_none()]);
+        let results = self.tests.iter().copied().chain([self.failure.is_none()]);
         let judged = results.map(|holds| Reached { holds, ..Reached::default() }).collect();
         let mut mark = mark(&self.exercise, address::solution_address(&self.exercise.id, source), Ok(judged));
         let is_starter = source.split_whitespace().eq(self.exercise.starter.split_whitespace());
         let mut tested = Tested { is_starter, ..Tested::default() };
-        if let Some(failure) = graded_failure {
+        if let Some(failure) = &self.failure {
             let test = failure.test.map_or(texts::FAULT_SEARCH, |index| &self.exercise.tests[index].name);
             mark.way = vec![texts::finding(test, &failure.finding.headline)];
             tested.details = self.explain(failure, mark.reached(), mark.needed);
@@ -199,13 +226,15 @@ impl Testing {
         } else {
             mark.way = vec![texts::PASSED.to_owned()];
             tested.details = texts::passed_all(mark.needed);
-            if let Some(failure) = &self.first_failure {
-                tested.details =
-                    [&tested.details, texts::NEWER_TESTS_FAIL, &describe(&failure.finding)].join(" ");
-            }
+        }
+        if let Some(failure) = &self.newer_failure {
+            tested.fails_newer_tests = true;
+            tested.details =
+                [&tested.details, texts::NEWER_TESTS_FAIL, &describe(&failure.finding)].join(" ");
         }
         // Only a run that is too long has no link.
-        let code = self.first_failure.as_ref().and_then(|failure| failure.link().ok());
+        let code =
+            self.failure.as_ref().or(self.newer_failure.as_ref()).and_then(|failure| failure.link().ok());
         tested.failing_run = code.map(|code| run_address(&code) + DIAGRAM).unwrap_or_default();
         mark.tested = Some(tested.into());
         // Making the link has replayed the run.

@@ -23,6 +23,7 @@ texts! {
     bad_goal(number, why) = "Goal {number} can’t be read: {why}.";
     TOO_BUSY = "This cluster produces too many events to be checked. Use fewer nodes or requests.";
     NO_RESPONSES = "no request got a response";
+    met_by_waiting(goal) = "Goal {goal} is met only under this assignment’s older rule, which overlooks clients that are kept waiting. The grade isn’t affected.";
     when(measured, failure) = "{measured} (when {failure})";
     one_fails(name) = "{name} fails";
     several_fail(names) = "{names} fail together";
@@ -44,6 +45,7 @@ texts! {
     PASSED = "Passed every test";
     passed_all(all) = "Passed all {all} tests.";
     NEWER_TESTS_FAIL = "Newer tests, which don’t count for this assignment, found a failure.";
+    FAILS_NEWER_TESTS = "This code fails tests that were added after the assignment was set. The grade isn’t affected.";
     test_failed(passed, all, test, why) = "Passed {passed} of {all} tests. The test “{test}” failed. {why}";
     search_failed(passed, all, why) = "Passed {passed} of {all} tests. The fault search found a failure. {why}";
     also_failed(tests) = "Also failed: {tests}.";

@@ -128,7 +128,23 @@ fn a_script_that_sends_every_client_to_one_node_gets_zero_unless_its_assignment_
         let mark = mark(Assignment::of_exercise(id));
         assert!(mark.grade(100.0) == 0.0 && mark.how().contains("redirected"), "{id}: {mark:?}");
     }
-    assert!(mark(first_edition("3.last-writer-wins")).is_solved());
+    for edition in ["", "2.", "3."] {
+        let mark = mark(first_edition(&format!("{edition}last-writer-wins")));
+        let tested = mark.tested.as_ref().expect("it was tested");
+        assert!(mark.is_solved() && tested.fails_newer_tests, "{mark:?}");
+        assert!(tested.details.contains("redirected") && !tested.failing_run.is_empty(), "{mark:?}");
+    }
+    let unsolved = mark(first_edition("3.quorum-register"));
+    assert!(!unsolved.is_solved() && unsolved.remarks_on_newer_tests().count() == 1, "{unsolved:?}");
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_correct_solution_to_an_older_edition_gets_no_remark() {
+    let id = "last-writer-wins";
+    let source = include_str!("../../../../tests/exercises/last-writer-wins/reference.js");
+    let row = &grade_class(&second_edition(id), &[Token::new("Ana", &solution_link(id, source))]).0[0];
+    assert_eq!((row.status, &*row.remarks), (Status::Solved, ""));
 }
 
 /// An assignment as its link was written before the tests had editions.

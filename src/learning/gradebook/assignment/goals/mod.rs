@@ -102,7 +102,7 @@ impl Kind {
 impl Goal {
     /// Its kind and its limit, which is 0 if the kind has none. `None` for a custom goal.
     pub fn kind(&self) -> Option<(&'static Kind, f64)> {
-        let condition = self.condition.replace(".success_share", ".served_share");
+        let condition = self.current_condition();
         KINDS.iter().find_map(|kind| match kind.condition.split_once(LIMIT) {
             Some((before, after)) => {
                 let limit = condition.strip_prefix(before)?.strip_suffix(after)?;
@@ -110,6 +110,16 @@ impl Goal {
             }
             None => (kind.condition == condition).then_some((kind, 0.0)),
         })
+    }
+
+    fn current_condition(&self) -> String {
+        self.condition.replace(".success_share", ".served_share")
+    }
+
+    /// A listed goal's condition in a new assignment, if this goal has an older form of it.
+    pub(super) fn newer_condition(&self) -> Option<Condition> {
+        let current = self.current_condition();
+        (current != self.condition && self.kind().is_some()).then(|| Condition::parse(&current).ok())?
     }
 
     /// Whether the result depends only on the design, and not on a run.

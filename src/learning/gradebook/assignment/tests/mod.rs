@@ -255,6 +255,25 @@ fn every_listed_goal_is_recognised_accepted_and_measured_in_words() {
 }
 
 #[test]
+fn a_stored_goal_that_is_met_only_by_waiting_keeps_its_grade_and_gets_a_remark() {
+    let mut start = cluster("quorum", &[]);
+    for client in &mut start.clients {
+        client.timeout = netsplit_sim::time::Span::from_s(60);
+    }
+    let goal = |trial, condition: &str| Goal { says: String::new(), trial, condition: condition.to_owned() };
+    let mut task = Assignment::new(code(start.clone()));
+    task.terms.goals = vec![
+        goal(Trial::Calm, "read.success_share >= 95 / 100"),
+        goal(Trial::AnyMachine, "read.success_share >= 95 / 100"),
+        // A custom goal has no newer form.
+        goal(Trial::AnyMachine, "read.success_share > 0.95"),
+    ];
+    let mark = mark(task, start);
+    assert!(mark.is_solved(), "{mark:?}");
+    assert_eq!(mark.remarks_on_newer_tests().collect::<Vec<_>>(), [texts::met_by_waiting(2)]);
+}
+
+#[test]
 fn a_long_timeout_meets_only_the_stored_form_of_an_availability_goal() {
     let goal = goals::KINDS[4].goal(99.0, Trial::AnyMachine);
     let stored = Goal { condition: "write.success_share >= 99 / 100".to_owned(), ..goal.clone() };
