@@ -135,13 +135,16 @@ impl<'a> Gradebook<'a> {
     }
 
     fn row(&self, student: &Student, marks: &[Mark]) -> Row {
-        let attempts = attempts(student);
+        let attempts = student.attempts();
         let is_best = self.options.counted == Counted::Best;
         let merit = |mark: &Mark| (mark.is_solved(), mark.partial_credit(), mark.reached());
         let rank = |mark: &Mark| (!mark.is_damaged(), is_best.then(|| merit(mark)));
         // Of several with the same rank, this is the last.
-        let counted = (1..).zip(&attempts).max_by_key(|(_, token)| rank(&marks[**token]));
-        let token = counted.map(|(_, token)| *token);
+        let counted_of = |attempts: &[usize]| {
+            (1..).zip(attempts.iter().copied()).max_by_key(|(_, token)| rank(&marks[*token]))
+        };
+        let counted = counted_of(&attempts);
+        let token = counted.map(|(_, token)| token);
         let (status, grade, details) = match token.map(|token| &marks[token]) {
             None => {
                 // An unreadable file may have the token, so it matters more than a file that has none.
@@ -170,7 +173,7 @@ impl<'a> Gradebook<'a> {
             token,
             same_token_as: None,
         };
-        if let Some((number, _)) = counted.filter(|_| attempts.len() > 1) {
+        if let Some((number, token)) = counted.filter(|_| attempts.len() > 1) {
             let last = if number == attempts.len() { texts::THE_LAST } else { texts::THE_LAST_INTACT };
             row.remark(&texts::counts(number, attempts.len(), if is_best { texts::THE_BEST } else { last }));
             if attempts.iter().any(|token| marks[*token].is_for_other_assignment())
@@ -180,6 +183,10 @@ impl<'a> Gradebook<'a> {
             }
             if !is_best && !student.has_ordered_attempts() {
                 row.remark(texts::ORDER_IS_UNKNOWN);
+            }
+            let possible = student.possible_attempts();
+            if possible.iter().filter_map(|attempts| counted_of(attempts)).any(|(_, other)| other != token) {
+                row.remark(texts::DATES_ARE_AMBIGUOUS);
             }
         }
         let own_row = self.own_row(student, token).filter(|_| token.is_some());
@@ -201,7 +208,7 @@ impl<'a> Gradebook<'a> {
     fn names(&self, student: &Student, marks: &[Mark]) -> Vec<String> {
         let mut all: Vec<String> = self.class.rows(student).map(|(table, cells)| table.name(cells)).collect();
         if all.is_empty() {
-            let intact = attempts(student).into_iter().filter(|token| !marks[*token].is_damaged());
+            let intact = student.attempts().into_iter().filter(|token| !marks[*token].is_damaged());
             all.extend(intact.map(|token| self.class.tokens()[token].name.clone()));
         } else if !matches!(student.key, Some(Key::Account(_))) {
             all.clear();
@@ -299,16 +306,6 @@ impl<'a> Gradebook<'a> {
     pub fn count(&self, status: Status) -> usize {
         self.rows.iter().filter(|row| row.status == status).count()
     }
-}
-
-/// A student's tokens, the oldest first. One that is in two files, such as Moodle's worksheet and its zip, is one attempt.
-fn attempts(student: &Student) -> Vec<usize> {
-    let mut all: Vec<(usize, usize)> = Vec::new();
-    for entry in &student.entries {
-        all.retain(|(document, token)| *document == entry.source.1 || !entry.tokens.contains(token));
-        all.extend(entry.tokens.iter().map(|token| (entry.source.1, *token)));
-    }
-    all.into_iter().map(|(_, token)| token).collect()
 }
 
 /// Why a submitted file gave no token. `None` for a row of an export, which doesn't mean that anything was submitted.

@@ -81,6 +81,7 @@ texts! {
     THE_LAST_INTACT = "the last with an intact token";
     THE_BEST = "the best";
     ORDER_IS_UNKNOWN = "The attempts have no number or time that Netsplit can read, so they are in the order of the files and rows.";
+    DATES_ARE_AMBIGUOUS = "The dates could begin with the day or with the month, and the other reading would count a different attempt. To settle it, write them with the year first.";
     unfinished(status) = "This was graded, although its status in Moodle is “{status}”.";
     several_names(names) = "These submissions count as one student’s, but have different names: {names}.";
     same_token(name) = "Same token as {name}.";

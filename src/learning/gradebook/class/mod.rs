@@ -1,14 +1,14 @@
 //! Finds the students in a set of documents, and each student's attempts.
 
 mod joining;
-
-use netsplit_sim::collections::sorting::InOrder;
+mod ordering;
 
 use crate::assignment::token::Token;
 use crate::csv::Record;
 use crate::files::Document;
 use crate::index::Index;
 use crate::lines::Submissions;
+use crate::sites::dates::Readings;
 use crate::sites::file_names::{self, Naming};
 use crate::sites::table::{self, Table};
 use crate::sites::{Key, Site, recognition};
@@ -50,7 +50,7 @@ pub(crate) struct Entry {
     pub(crate) tokens: Vec<usize>,
     /// Why its file can't be read.
     pub(crate) problem: Option<String>,
-    order: Option<[u32; 6]>,
+    order: Option<Readings>,
     /// Whether it is from pasted text, or from a file with several students' tokens.
     is_from_list: bool,
 }
@@ -82,12 +82,7 @@ impl Class {
         class.student_index = Index::default();
         joining::join_worksheet(&mut class);
         class.site = class.find_site();
-        for student in &mut class.students {
-            student.entries.put_in_order_by_key(|entry| entry.source.1);
-            if student.has_ordered_attempts() {
-                student.entries.put_in_order_by_key(|entry| entry.order);
-            }
-        }
+        ordering::put_in_order(&mut class.students);
         if let Some(chosen) = chosen.filter(|chosen| *chosen != class.kind()) {
             class.problems.push(texts::is_not_this_kind(chosen.words(), chosen.requirement()));
             class.has_unusable_file = true;
@@ -191,10 +186,11 @@ impl Class {
         let address =
             rows.iter().find_map(|row| table.unknown_address(&row.cells)).map(texts::unknown_address);
         self.problems.extend(doubt.or(address.as_deref()).map(|problem| entry.about_file(problem)));
-        for Record { line, cells, may_join_rows, .. } in rows {
+        let orders = table.orders(&rows);
+        for (Record { line, cells, may_join_rows, .. }, order) in rows.into_iter().zip(orders) {
             self.problems.extend(may_join_rows.then(|| entry.about_file(&texts::rows_may_be_joined(line))));
             let tokens = self.add_tokens(table.responses(&cells).flat_map(unwrapping::tokens).collect());
-            let (key, order) = (table.key(&cells), table.order(&cells));
+            let key = table.key(&cells);
             let typed = tokens.first().map(|token| self.tokens[*token].name.clone());
             let names = [Some(table.name(&cells)), key.as_ref().map(|key| key.text().to_owned()), typed];
             let name = names.into_iter().flatten().find(|name| !name.is_empty());
@@ -304,13 +300,6 @@ fn namings(documents: &[Document], tables: &[TableAndRows<'_>], chosen: Option<S
     file_names::namings(&paths, chosen, &roster, has_worksheet)
 }
 
-impl Student {
-    /// Whether each attempt has a number or a time. Otherwise the attempts are in the order of the files and their rows.
-    pub(crate) fn has_ordered_attempts(&self) -> bool {
-        self.entries.iter().all(|entry| entry.order.is_some() || entry.tokens.is_empty())
-    }
-}
-
 impl Entry {
     fn about_file(&self, problem: &str) -> String {
         if self.source.0.is_empty() { problem.to_owned() } else { texts::in_file(&self.source.0, problem) }
@@ -330,7 +319,7 @@ impl Entry {
     fn repeats(&self, known: &Self) -> bool {
         let is_same = match (&self.row, &known.row) {
             (Some((_, cells)), Some((_, other))) => {
-                cells == other || self.order.is_some() && self.order == known.order && !self.tokens.is_empty()
+                cells == other || self.has_order_of(known) && !self.tokens.is_empty()
             }
             (None, None) => {
                 // Two files with one token each are two students, even if one has copied the other's token.

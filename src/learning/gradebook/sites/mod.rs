@@ -1,6 +1,6 @@
 //! Recognises a course site's export, and finds each student's identity in it.
 
-mod dates;
+pub(crate) mod dates;
 pub(crate) mod file_names;
 pub(crate) mod moodle;
 pub(crate) mod recognition;

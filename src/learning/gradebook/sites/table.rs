@@ -2,9 +2,10 @@
 
 use std::cmp::Reverse;
 
+use super::dates::{self, Readings};
 use super::moodle::{Participant, Worksheet};
 use super::titles::{self, Titles, normal};
-use super::{Key, Site, dates, is_number, recognition};
+use super::{Key, Site, is_number, recognition};
 use crate::assignment::token::BEGINS;
 use crate::csv::{self, Record, SEPARATORS};
 use crate::texts;
@@ -214,16 +215,24 @@ impl Table {
         Some(Participant { identifier, name: self.name(cells), group: self.cell(cells, titles::GROUP) })
     }
 
-    /// Orders a student's attempts: by their numbers, or else by their times.
-    pub(crate) fn order(&self, cells: &[String]) -> Option<[u32; 6]> {
-        let number = self.cell(cells, titles::ATTEMPT).parse().ok().map(|number| [0, 0, 0, 0, 0, number]);
+    /// Each row's place among its student's attempts: its number, or else its time.
+    pub(crate) fn orders(&self, rows: &[Record<'_>]) -> Vec<Option<Readings>> {
+        let times = dates::column(rows.iter().map(|row| self.times(&row.cells)));
+        let order = |(row, time): (&Record<'_>, Option<Readings>)| {
+            let number = self.cell(&row.cells, titles::ATTEMPT).parse().ok();
+            number.map(|number| [[0, 0, 0, 0, 0, number]; 2]).or(time)
+        };
+        rows.iter().zip(times).map(order).collect()
+    }
+
+    /// The cells that may have an attempt's time.
+    fn times<'c>(&self, cells: &'c [String]) -> impl Iterator<Item = &'c str> {
         // Canvas writes its times in one form, in every language.
         let in_utc = cells
             .iter()
             .map(String::as_str)
             .filter(|cell| self.site == Site::Canvas && cell.ends_with(" UTC"));
-        let times = self.cells(cells, titles::FORM_TIME).chain(self.cells(cells, titles::QUIZ_TIME));
-        number.or_else(|| times.chain(in_utc).find_map(dates::sortable))
+        self.cells(cells, titles::FORM_TIME).chain(self.cells(cells, titles::QUIZ_TIME)).chain(in_utc)
     }
 
     /// Moodle's status, if it says that the student hasn't submitted this yet.

@@ -1,5 +1,6 @@
 //! Tests with made-up runs, so that no simulation is needed: a link says what its mark is. Only `exercises` runs real solutions.
 
+mod dates;
 mod exercises;
 mod files;
 mod rules;

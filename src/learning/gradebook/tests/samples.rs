@@ -216,7 +216,7 @@ fn the_newest_attempt_counts_in_every_known_language_or_else_a_remark_says_so() 
         let row = dates(new, old);
         assert_eq!((row.status, &*row.remarks), (Solved, "Attempt 2 of 2 counts (the last)."), "{new}");
     }
-    assert!(dates("06/10/2026", "05/10/2026").remarks.contains("no number or time"));
+    assert!(dates("6 ottobre 2026", "5 ottobre 2026").remarks.contains("no number or time"));
 }
 
 #[test]
