@@ -6,7 +6,7 @@ use crate::class::{Class, Entry, Student};
 use crate::entered::CanvasAssignment;
 use crate::index::Index;
 use crate::sites::Key;
-use crate::{entered, texts};
+use crate::{entered, files, texts};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Options {
@@ -195,6 +195,11 @@ impl<'a> Gradebook<'a> {
         }
         if self.class.rows(student).any(|(table, cells)| table.may_be_cut_off(cells)) {
             row.remark(texts::ROW_IS_SHORT);
+        }
+        // A table spells its students' names itself, whatever their files are called.
+        let mut files = student.entries.iter().filter(|_| self.class.rows(student).next().is_none());
+        if let Some(sentence) = files.find_map(|entry| files::remark_on_name(&entry.source.0)) {
+            row.remark(sentence);
         }
         let names = self.names(student, marks);
         if names.len() > 1 {

@@ -12,6 +12,7 @@ texts! {
     NESTED_TOO_DEEPLY = "it is inside too many other zips. Unzip it, and open the files that you need";
     DOCUMENT_TOO_LARGE = "the document is too large to read. Save the part with the token as text";
     DAMAGED_OFFICE_FILE = "the document is damaged. Save it as CSV or text";
+    NAME_IS_NOT_UTF_8 = "The file’s name isn’t in UTF-8, so each unreadable byte is shown as � and its number. To see the name, unzip the files on the computer that zipped them, and open the folder.";
     in_file(file, problem) = "{file}: {problem}";
     NO_TOKEN_IN_TEXT = "no token was found. A token begins with “netsplit:”";
     line_without_token(line, text) = "line {line} has no token, so it was not graded: “{text}”";

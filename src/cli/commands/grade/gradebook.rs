@@ -89,7 +89,8 @@ fn add(documents: &mut Vec<Document>, path: &Path, name: &str, depth: usize) {
     let mut paths: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
     paths.sort();
     for path in paths {
-        let name = format!("{name}/{}", path.file_name().unwrap_or_default().to_string_lossy());
+        let name =
+            format!("{name}/{}", files::name_from(path.file_name().unwrap_or_default().as_encoded_bytes()));
         if !files::is_clutter(&name) {
             add(documents, &path, &name, depth - 1);
         }

@@ -25,6 +25,8 @@ const MOST_TEXT_BYTES: u64 = 32 << 20;
 const MOST_LIST_BYTES: usize = 4 << 20;
 /// A student's own zip may be inside the course site's, which the lecturer may have zipped again.
 const NESTING: usize = 2;
+/// Marks a byte of a file's name that isn't UTF-8.
+const UNREADABLE: char = char::REPLACEMENT_CHARACTER;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Document {
@@ -67,6 +69,22 @@ pub fn read_blocking(name: &str, length: u64, source: impl Fn(Range<u64>) -> Sli
 /// Like [`read`], for a file that is in memory.
 pub fn documents(name: &str, bytes: &[u8]) -> Vec<Document> {
     finished(read(name, bytes.len() as u64, in_memory(bytes), text::decode))
+}
+
+/// A file's name, whose encoding is never guessed. Each byte that isn't UTF-8 becomes U+FFFD and its number, so that different
+/// names stay different. The number is decimal, because Moodle's folders are matched to students by their letters.
+pub fn name_from(bytes: &[u8]) -> String {
+    let mut name = String::new();
+    for chunk in bytes.utf8_chunks() {
+        name.push_str(chunk.valid());
+        name.extend(chunk.invalid().iter().map(|byte| format!("{UNREADABLE}{byte}")));
+    }
+    name
+}
+
+/// Explains a path that [`name_from`] couldn't read.
+pub fn remark_on_name(path: &str) -> Option<&'static str> {
+    path.contains(UNREADABLE).then_some(texts::NAME_IS_NOT_UTF_8)
 }
 
 /// Whether an operating system or a program has added this file to a folder.
@@ -121,7 +139,7 @@ async fn content(
             Ok(Content::Text(decoded))
         };
     }
-    let mut entries = zip::entries(length, source, decode).await?;
+    let mut entries = zip::entries(length, source).await?;
     if office::is_document(&entries) {
         entries.retain(|entry| office::PARTS.contains(&&*entry.path));
         budget.charge(&entries)?;

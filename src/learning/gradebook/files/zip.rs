@@ -4,10 +4,9 @@ use std::io::{Error, ErrorKind};
 use std::ops::Range;
 
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
-use netsplit_files::text::Decode;
 use rawzip::{CompressionMethod, RECOMMENDED_BUFFER_SIZE, ReaderAt, ZipLocator};
 
-use super::{MOST_BYTES, Slice};
+use super::{MOST_BYTES, Slice, name_from};
 use crate::texts;
 
 pub(super) const SIGNATURE: &[u8] = b"PK\x03\x04";
@@ -29,14 +28,13 @@ pub(super) struct Entry {
 pub(super) async fn entries(
     length: u64,
     source: &impl AsyncFn(Range<u64>) -> Slice,
-    decode: Decode,
 ) -> Result<Vec<Entry>, String> {
     let start = length.saturating_sub(TAIL_BYTES);
     let tail = Tail { start, bytes: source(start..length).await? };
-    list(tail, length, decode).ok_or_else(|| texts::DAMAGED_ZIP.to_owned())
+    list(tail, length).ok_or_else(|| texts::DAMAGED_ZIP.to_owned())
 }
 
-fn list(tail: Tail, length: u64, decode: Decode) -> Option<Vec<Entry>> {
+fn list(tail: Tail, length: u64) -> Option<Vec<Entry>> {
     let mut buffer = vec![0; RECOMMENDED_BUFFER_SIZE];
     let archive = ZipLocator::new().locate_in_reader(tail, &mut buffer, length).ok()?;
     let (mut records, mut entries, mut unclaimed) = (archive.entries(&mut buffer), Vec::new(), length);
@@ -45,7 +43,7 @@ fn list(tail: Tail, length: u64, decode: Decode) -> Option<Vec<Entry>> {
         unclaimed = unclaimed.checked_sub(record.compressed_size_hint())?;
         if !record.is_dir() {
             entries.push(Entry {
-                path: decode(record.file_path().as_bytes()).text.replace('\\', "/"),
+                path: name_from(record.file_path().as_bytes()).replace('\\', "/"),
                 size: record.uncompressed_size_hint(),
                 packed_size: record.compressed_size_hint(),
                 header_offset: record.local_header_offset().min(length),

@@ -52,6 +52,51 @@ fn an_upload_in_another_encoding_is_graded() {
     assert_eq!(grade(&found).statuses(), ["Ana Roy", "Bo Eze", "Zoe Ito"].map(|name| (name, Status::Solved)));
 }
 
+/// A zip in which each `#` of a name is the byte 0xE8, and each `$` is 0xE9, as an older Windows writes è and é.
+fn zip_in_another_encoding(files: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut bytes = zip(files);
+    for (name, _) in files {
+        let encoded = latin1(&name.replace('#', "è").replace('$', "é"));
+        while let Some(at) = bytes.windows(name.len()).position(|window| window == name.as_bytes()) {
+            bytes[at..at + name.len()].copy_from_slice(&encoded);
+        }
+    }
+    bytes
+}
+
+#[test]
+fn students_whose_files_names_are_in_another_encoding_are_told_apart() {
+    let shared = token("", GOOD);
+    for (content, status) in [(shared.as_bytes(), Status::Solved), (b"Sorry", Status::NoToken)] {
+        let bytes = zip_in_another_encoding(&[("L#a.txt", content), ("L$a.txt", content)]);
+        let graded = grade(&documents("a.zip", &bytes));
+        assert_eq!(
+            graded.statuses(),
+            ["a.zip/L\u{fffd}232a.txt", "a.zip/L\u{fffd}233a.txt"].map(|name| (name, status))
+        );
+        assert_eq!(graded.report.matches(crate::texts::NAME_IS_NOT_UTF_8).count(), 2);
+    }
+}
+
+#[test]
+fn a_worksheet_names_the_students_whose_folders_are_in_another_encoding() {
+    let [good, bad] = [GOOD, BAD].map(|link| token("Lea", link));
+    let bytes = zip_in_another_encoding(&[
+        ("L#a_11_assignsubmission_file/a.txt", good.as_bytes()),
+        ("L$a_12_assignsubmission_file/a.txt", bad.as_bytes()),
+    ]);
+    let mut found = documents("a.zip", &bytes);
+    assert_eq!(
+        grade(&found).statuses(),
+        [("L\u{fffd}232a", Status::Solved), ("L\u{fffd}233a", Status::NotSolved)]
+    );
+    let sheet = "Identifier,Full name,Grade,Maximum Grade,Last modified (grade)\nParticipant 11,Lèa,,10,-\nParticipant 12,Léa,,10,-\n";
+    found.push(document("Grades.csv", sheet));
+    let graded = grade(&found);
+    assert_eq!(graded.statuses(), [("Lèa", Status::Solved), ("Léa", Status::NotSolved)]);
+    assert!(graded.rows.iter().all(|row| row.remarks.is_empty()));
+}
+
 #[test]
 fn a_row_that_may_be_cut_off_gets_a_remark_and_rows_between_stray_quotes_a_warning() {
     let [ana, bo] = ["Ana", "Bo"].map(|name| token(name, GOOD));
