@@ -6,8 +6,10 @@ use crate::assignment::token::{BEGINS, Token, WHY};
 use netsplit_files::csv::{Record, SEPARATORS, records};
 use netsplit_sim::collections::sorting::InOrder;
 
+use crate::files::Document;
+use crate::sites::table;
 use crate::texts;
-use crate::unwrapping::has_token;
+use crate::unwrapping::{self, has_token};
 
 /// How many characters of a line are quoted.
 const EXCERPT: usize = 60;
@@ -20,6 +22,17 @@ pub struct Submissions {
 }
 
 impl Submissions {
+    /// Like [`Self::read`], but a file with one token in a folder or a zip is one student's upload, so its other lines are only
+    /// prose or markup.
+    pub fn in_document(Document { name, text }: &Document) -> Result<Self, String> {
+        let text = text.as_ref()?;
+        let tokens = unwrapping::tokens(text);
+        if tokens.len() == 1 && name.contains('/') && table::read(name, text, None).is_none() {
+            return Ok(Self { tokens, ungraded: Vec::new() });
+        }
+        Self::read(text)
+    }
+
     /// Fails if the text has no token at all.
     pub fn read(text: &str) -> Result<Self, String> {
         let tokens = Token::all_in(text)?;

@@ -1,22 +1,12 @@
 //! `netsplit grade --gradebook`: prints the file for the course site, and accounts for every student on the standard error.
 
-use std::fs::File;
-use std::io::{Read, Seek, SeekFrom};
-use std::ops::Range;
-use std::path::Path;
-
-use netsplit_gradebook::files::{self, Document};
 use netsplit_gradebook::{Class, Counted, Gradebook, Options, Row};
 
 use super::marking::Marking;
 use super::options::GradeOptions;
+use super::submissions;
 use crate::Watcher;
-use crate::files::read_bytes;
-use crate::input::missing;
 use crate::reply::{BAD_INPUT, Reply};
-
-/// A link to a parent folder would otherwise be followed forever.
-const DEPTH: usize = 8;
 
 pub(super) fn gradebook(
     marking: Marking,
@@ -25,13 +15,7 @@ pub(super) fn gradebook(
 ) -> Result<Reply, String> {
     let mut documents = Vec::new();
     for name in &arguments.answers {
-        let path = Path::new(name);
-        if name != "-" && !path.exists() {
-            return Err(missing(name, ""));
-        }
-        // The page doesn't know the folders above the chosen one either.
-        let own_name = path.file_name().map_or(name.into(), |own| own.to_string_lossy());
-        add(&mut documents, path, &own_name, DEPTH);
+        documents.extend(submissions::documents(name)?);
     }
     let class = Class::read_as(&documents, arguments.from);
     let marks = marking.marks(class.tokens(), watcher)?;
@@ -74,43 +58,6 @@ fn remark(row: &Row) -> Option<String> {
     let notes: Vec<&str> = [details, &row.remarks].into_iter().filter(|note| !note.is_empty()).collect();
     let line = format!("{}{identity}: {}. {}", row.name, row.status.words().to_lowercase(), notes.join(" "));
     (!row.status.has_result() || !notes.is_empty()).then(|| line.trim_end().to_owned())
-}
-
-fn add(documents: &mut Vec<Document>, path: &Path, name: &str, depth: usize) {
-    let failed =
-        |error: std::io::Error| vec![Document { name: name.to_owned(), text: Err(error.to_string()) }];
-    if !path.is_dir() || depth == 0 {
-        return documents.extend(read(path, name).unwrap_or_else(failed));
-    }
-    let entries = match std::fs::read_dir(path) {
-        Ok(entries) => entries,
-        Err(error) => return documents.extend(failed(error)),
-    };
-    let mut paths: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
-    paths.sort();
-    for path in paths {
-        let name =
-            format!("{name}/{}", files::name_from(path.file_name().unwrap_or_default().as_encoded_bytes()));
-        if !files::is_clutter(&name) {
-            add(documents, &path, &name, depth - 1);
-        }
-    }
-}
-
-fn read(path: &Path, name: &str) -> std::io::Result<Vec<Document>> {
-    if path == "-" || !path.is_file() {
-        // A pipe can only be read from start to end.
-        return Ok(files::documents(name, &read_bytes(path)?));
-    }
-    let file = File::open(path)?;
-    let source = |range| slice(&file, range).map_err(|error| error.to_string());
-    Ok(files::read_blocking(name, file.metadata()?.len(), source))
-}
-
-fn slice(mut file: &File, range: Range<u64>) -> std::io::Result<Vec<u8>> {
-    let mut bytes = vec![0; (range.end - range.start) as usize];
-    file.seek(SeekFrom::Start(range.start))?;
-    file.read_exact(&mut bytes).map(|()| bytes)
 }
 
 #[cfg(test)]

@@ -5,15 +5,18 @@
 mod gradebook;
 mod marking;
 pub(crate) mod options;
+mod submissions;
 
 use netsplit_gradebook::assignment::marks::{Mark, csv};
+use netsplit_gradebook::assignment::token::Token;
 use netsplit_gradebook::assignment::{Assignment, code_in};
+use netsplit_gradebook::files::remark_on_name;
 use netsplit_gradebook::lines::Submissions;
 
 use self::marking::Marking;
 use self::options::GradeOptions;
 use crate::Watcher;
-use crate::input::{ReadFile, missing};
+use crate::input::ReadFile;
 use crate::reply::{BAD_INPUT, Reply};
 
 pub(crate) fn grade(
@@ -33,17 +36,9 @@ pub(crate) fn grade(
         return Ok(Reply { error: error + &reply.error, ..reply });
     }
     let (mut code, mut all) = (0, Vec::new());
-    for file in &options.answers {
-        let text = read(file).and_then(|text| text.ok_or_else(|| missing(file, "")));
-        match text.and_then(|text| Submissions::read(&text).map_err(|why| format!("{file}: {why}\n"))) {
-            Ok(Submissions { tokens, ungraded }) => {
-                all.extend(tokens);
-                error.extend(ungraded.iter().map(|why| format!("{file}: {why}\n")));
-            }
-            Err(why) => {
-                code = BAD_INPUT;
-                error.push_str(&why);
-            }
+    for name in &options.answers {
+        if !add_tokens(name, &mut all, &mut error) {
+            code = BAD_INPUT;
         }
     }
     let is_exercise = matches!(marking, Marking::Solutions { .. });
@@ -56,6 +51,27 @@ pub(crate) fn grade(
     }
     let out = if marks.is_empty() { String::new() } else { csv(&marks) };
     Ok(Reply { code, out, error })
+}
+
+/// Adds the tokens in a file or a folder, and a line for each thing in it that can't be graded. Returns whether every file had a token.
+fn add_tokens(name: &str, all: &mut Vec<Token>, error: &mut String) -> bool {
+    let documents = submissions::documents(name).and_then(|found| {
+        if found.is_empty() { Err(format!("{name}: this folder is empty\n")) } else { Ok(found) }
+    });
+    let Ok(documents) = documents.inspect_err(|why| error.push_str(why)) else { return false };
+    let mut is_usable = true;
+    for document in &documents {
+        let found = Submissions::in_document(document);
+        is_usable &= found.is_ok();
+        let Submissions { tokens, ungraded } =
+            found.unwrap_or_else(|why| Submissions { tokens: Vec::new(), ungraded: vec![why] });
+        all.extend(tokens);
+        // A student may have chosen the file's name.
+        let path = submissions::full_path(name, document).replace(char::is_control, " ");
+        let remark = remark_on_name(&document.name).filter(|_| !ungraded.is_empty());
+        error.extend(ungraded.iter().map(String::as_str).chain(remark).map(|why| format!("{path}: {why}\n")));
+    }
+    is_usable
 }
 
 /// The address of the site that an assignment's link leads to, unless it would need quotes in CSV.
@@ -74,12 +90,46 @@ fn complete_addresses(mark: &mut Mark, root: &str) {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::atomic::{AtomicUsize, Ordering};
+
     use netsplit_gradebook::assignment::Assignment;
     use netsplit_gradebook::assignment::exercises::solution_link;
     use netsplit_gradebook::assignment::token::Token;
     use netsplit_scenario::link::open;
 
-    use crate::tests::{netsplit, with_files};
+    use crate::reply::Reply;
+    use crate::tests::{netsplit, perform};
+
+    /// Runs the command on real files, in a temporary folder that the reply doesn't mention.
+    fn with_files(words: &[&str], files: &[(&str, &str)]) -> Reply {
+        static FOLDERS: AtomicUsize = AtomicUsize::new(0);
+        let number = FOLDERS.fetch_add(1, Ordering::Relaxed);
+        let folder = std::env::temp_dir().join(format!("netsplit-grade-{}-{number}", std::process::id()));
+        std::fs::create_dir_all(&folder).expect("a folder");
+        for (name, text) in files {
+            std::fs::write(folder.join(name), text).expect("a file");
+        }
+        let prefix = folder.join("").display().to_string();
+        let is_file = |word: &str| word.ends_with(".txt") || word.ends_with(".csv");
+        let word = |word: &&str| if is_file(word) { format!("{prefix}{word}") } else { (*word).to_owned() };
+        let reply = perform(&words.iter().map(word).collect::<Vec<_>>(), &crate::read_file);
+        std::fs::remove_dir_all(&folder).expect("it was there");
+        Reply { error: reply.error.replace(&prefix, ""), ..reply }
+    }
+
+    #[test]
+    fn a_zip_or_a_workbook_is_graded_without_gradebook() {
+        let task = include_str!("../../../learning/gradebook/tests/exports/task.txt").trim();
+        for export in ["cs_425_2026_fall.zip", "moodle-anonymous.zip", "forms-german.xlsx"] {
+            let path = format!("{}/../learning/gradebook/tests/exports/{export}", env!("CARGO_MANIFEST_DIR"));
+            let reply = netsplit(&["grade", task, &path]);
+            assert!(reply.code == 0 && reply.out.contains("\n\"Ana Kovač\",1,3,"), "{export}: {reply:?}");
+            assert!(
+                reply.out.contains("\n\"Bo\",0,1,") && !reply.error.contains("no token"),
+                "{export}: {reply:?}"
+            );
+        }
+    }
 
     /// Students may have submitted these already, so their grades must never change.
     #[test]

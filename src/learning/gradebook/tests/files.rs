@@ -141,6 +141,18 @@ fn a_zip_gives_its_files_and_names_those_that_are_unreadable() {
 }
 
 #[test]
+fn an_uploads_prose_is_not_reported_as_missed_submissions_but_a_lists_rows_are() {
+    let kim = token("Kim", GOOD);
+    let page = format!("<html>\n<p>Dear lecturer</p>\n<p>{}</p>", kim.replace("good", "go<wbr>od"));
+    let list = format!("name,answer\nKim,{kim}\nJo,none\n");
+    let found = documents("a.zip", &zip(&[("kim.html", page.as_bytes()), ("all.csv", list.as_bytes())]));
+    for (document, ungraded) in found.iter().zip([0, 1]) {
+        let read = crate::lines::Submissions::in_document(document).expect("it has a token");
+        assert_eq!((read.tokens, read.ungraded.len()), (vec![Token::new("Kim", GOOD)], ungraded));
+    }
+}
+
+#[test]
 fn a_picture_is_not_text_and_an_empty_zip_is_still_a_submission() {
     assert!(documents("a.png", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR")[0].text.is_err());
     let class = zip(&[("kim.zip", &zip(&[(".DS_Store", b"")])), (".jo.txt", b"Sorry")]);
