@@ -6,7 +6,7 @@ use netsplit_scenario::claims::template::{Measured, Phrase, Value, render};
 
 use netsplit_sim::time::{Span, Time};
 
-use crate::scene::{Answer, BET, Beat, Caption, Cue, Scene, Stage};
+use crate::scene::{Answer, BET, Beat, Caption, Cue, Prediction, Scene, Stage};
 use crate::texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -194,19 +194,21 @@ impl<'a> Dialogue<'a> {
         self.answer().filter(|_| tells && !self.awaits_proof()).map(|_| self.right_index() == self.bet)
     }
 
-    /// The reader's answer to the scene's [prediction](Scene::prediction), for `static/scripts/site/predictions.js`. It is `open|ANSWER`
-    /// until the verdict, and `right|ANSWER|RIGHT ANSWER` or `wrong|…` while the verdict is shown. Otherwise it is empty.
+    /// The reader's answer to the latest [prediction](Scene::predictions), for `static/scripts/site/predictions.js`. It is `open|KEY|ANSWER`
+    /// until the verdict, and `right|KEY|ANSWER|RIGHT ANSWER` or `wrong|…` while the verdict is shown. Otherwise it is empty.
     pub fn prediction(&self) -> String {
-        let asked = self.scene.prediction_with_answers().filter(|_| !self.scene.is_play);
-        let answer =
-            self.answer().filter(|_| asked.is_some_and(|(_, all)| std::ptr::eq(all, self.answers())));
-        match (answer, self.bet_won()) {
-            (Some(answer), Some(is_right)) => {
+        let asked =
+            self.scene.predictions().into_iter().find(|one| std::ptr::eq(one.answers, self.answers()));
+        let (Some(Prediction { key, .. }), Some(answer)) = (asked, self.answer()) else {
+            return String::new();
+        };
+        match self.bet_won() {
+            Some(is_right) => {
                 let right = self.right_answer().map_or("", |right| &right.say);
-                [if is_right { "right" } else { "wrong" }, &answer.say, right].join("|")
+                [if is_right { "right" } else { "wrong" }, &key, &answer.say, right].join("|")
             }
-            (Some(answer), None) if !self.is_bet_revealed() => ["open", &answer.say].join("|"),
-            _ => String::new(),
+            None if self.is_bet_revealed() => String::new(),
+            None => ["open", &key, &answer.say].join("|"),
         }
     }
 

@@ -1,7 +1,8 @@
 //! A chapter's last page: the reader's results, the next step, and a printable sheet of all takeaways.
 //! `static/scripts/site/predictions.js` fills in the predictions.
 
-use netsplit_content::chapters::{Chapter, Placed, Section};
+use netsplit_content::chapters::{Book, Chapter, Placed, Section};
+use netsplit_content::scene::Prediction;
 use netsplit_site_frame::Area;
 use yew::prelude::*;
 
@@ -19,8 +20,8 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
     let page =
         Page::new(chapter.takeaways_path().unwrap_or_default(), format!("{name} takeaways"), description);
     let links = Links::new(content, &page);
-    let dot = |one: Placed<'_>| {
-        html! { <li data-predicted={one.id().to_owned()}><a href={links.to(&one.path())}>{ one.card.term.clone() }</a></li> }
+    let dot = |Listed { prediction, name, path }: Listed<'_>| {
+        html! { <li data-predicted={prediction.key}><a href={links.to(&path)}>{ name }</a></li> }
     };
     let section = |section: &Section| {
         html! {
@@ -40,7 +41,7 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
                 { super::exercises::invitation(&links, chapter) }
                 <section class="panel-box score" data-if-script="" hidden=true>
                     <h2>{ "Your predictions" }</h2>
-                    <ol class="prediction-dots">{ for chapter.cards().filter(|one| one.card.main.scene.prediction().is_some()).map(dot) }</ol>
+                    <ol class="prediction-dots">{ for chapter.cards().flat_map(|one| predictions(&content.book, one)).map(dot) }</ol>
                     <p data-score={chapter.number.to_string()}></p>
                     <a class="note" href={links.to("progress/")}>{ "Move your progress to another browser" }</a>
                 </section>
@@ -57,19 +58,48 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
     Page { area: Some(Area::Chapters), cover: Some(chapter_cover(content, chapter).to_owned()), body, ..page }
 }
 
+/// A prediction, with the name and the path of the link to its scene.
+struct Listed<'a> {
+    prediction: Prediction<'a>,
+    name: String,
+    path: String,
+}
+
+/// The predictions of a card's main part, and then those of its “Go deeper” part.
+fn predictions<'a>(book: &Book, one: Placed<'a>) -> Vec<Listed<'a>> {
+    let term = &one.card.term;
+    let main = (&one.card.main, term.clone(), one.path());
+    let deeper = one.card.deeper.as_ref().filter(|_| book.offers_deeper(one.card));
+    let deeper = deeper.map(|part| (part, format!("{term}: Go deeper"), one.deeper_path()));
+    let mut listed = Vec::new();
+    for (part, name, path) in [main].into_iter().chain(deeper) {
+        let all = part.scene.predictions();
+        let count = all.len();
+        for (prediction, number) in all.into_iter().zip(1..) {
+            let name = if count > 1 { format!("{name} ({number} of {count})") } else { name.clone() };
+            listed.push(Listed { prediction, name, path: path.clone() });
+        }
+    }
+    listed
+}
+
 fn takeaway(links: &Links<'_>, one: Placed<'_>) -> Html {
     let scene = &one.card.main.scene;
     html! {
         <li>
             <p><a href={links.to(&one.path())}><b>{ format!("{}.", one.card.term) }</b></a>{ " " }{ scene.card.clone() }</p>
             <p class="note">{ links.text(&scene.example) }</p>
-            if let Some((question, answers)) = scene.prediction_with_answers() {
-                <p class="note your-answer" data-answer={one.id().to_owned()} hidden=true
-                    data-choices={answers.iter().map(|answer| answer.say.as_str()).collect::<Vec<_>>().join("|")}>
-                    // A question with measured values needs the run, so it is left out.
-                    <span>if !question.contains('{') { { question.to_owned() } }</span>{ " " }<b></b>
-                </p>
-            }
+            { for predictions(&links.content.book, one).into_iter().map(|listed| own_answer(listed.prediction)) }
         </li>
+    }
+}
+
+fn own_answer(Prediction { key, question, answers }: Prediction<'_>) -> Html {
+    html! {
+        <p class="note your-answer" data-answer={key} hidden=true
+            data-choices={answers.iter().map(|answer| answer.say.as_str()).collect::<Vec<_>>().join("|")}>
+            // A question with measured values needs the run, so it is left out.
+            <span>if !question.contains('{') { { question.to_owned() } }</span>{ " " }<b></b>
+        </p>
     }
 }

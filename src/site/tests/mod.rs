@@ -11,6 +11,7 @@ mod manual;
 mod retired;
 mod search;
 mod steps;
+mod takeaways;
 
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;

@@ -41,7 +41,7 @@ const browserStorage = (() => {
   /** @param {string[]} ids */
   const addPlayed = (ids) => local.set(KEYS.played, [...new Set([...played(), ...ids])].join(' '));
 
-  /** @returns {Record<string, Prediction | null>} by the id of the scene */
+  /** @returns {Record<string, Prediction | null>} by the prediction's key */
   const predictions = () => ({ ...attempt(() => JSON.parse(local.get(KEYS.predictions))) });
 
   /** @param {Record<string, Prediction>} added */

@@ -132,8 +132,8 @@
       stepsSoFar = rest[0];
       savePlace();
     } else if (kind === 'prediction') {
-      // Only the main part's prediction counts. predictions.js watches the attribute.
-      if (shown === place.dataset.main) page.dataset.prediction = rest.join(' ');
+      // predictions.js watches the attribute.
+      page.dataset.prediction = rest.join(' ');
     } else if (kind === 'step') {
       progress = { step: Number(rest[0]), count: Number(rest[1]), canGoBack: rest[2] === 'true' };
       showSteps();

@@ -1,4 +1,4 @@
-// Keeps the reader's first prediction in each scene, and shows them on a chapter's last page (src/site/pages/takeaways.rs).
+// Keeps the reader's first answer to each prediction, and shows them on a chapter's last page (src/site/pages/takeaways.rs).
 (() => {
   'use strict';
 
@@ -6,9 +6,8 @@
 
   // `Dialogue::prediction` describes the attribute (src/learning/content/dialogue.rs).
   new MutationObserver(() => {
-    const id = document.querySelector('[data-this-card]:not(.deeper)')?.getAttribute('data-this-card').split('|')[0];
-    const [result, latest, rightAnswer] = page.dataset.prediction.split('|');
-    if (!id || !result || page.dataset.wall || browserStorage.predictions()[id]) return;
+    const [result, id, latest, rightAnswer] = page.dataset.prediction.split('|');
+    if (!result || page.dataset.wall || browserStorage.predictions()[id]) return;
     // The reader may go back before the verdict, and answer again.
     const key = `netsplit.answer.${id}`;
     const answer = browserStorage.session.get(key) ?? latest;

@@ -107,6 +107,20 @@ for (const [moment, reducedMotion] of [['after', 'reduce'], ['before', 'no-prefe
   });
 }
 
+test('a scene’s second prediction counts too', async () => {
+  const page = await openPage(site.browser, `${site.url}1/sharding-and-replication/`, { prepare() {} });
+  for (const question of ['Who can still buy one?', 'Who can buy now?']) {
+    await advanceTo(page, question);
+    await page.getByRole('button', { name: 'Ada and Chie' }).click();
+  }
+  await says(page, 'Cairo is down again');
+  await page.goto(`${site.url}1/takeaways/`);
+  assert.match(await page.innerText('p[data-score]'), /^You made 2 predictions, and got 1 right\./);
+  assert.deepEqual(await page.locator('.your-answer:visible b').allInnerTexts(),
+    ['You said “Ada and Chie”, which was right.', 'You said “Ada and Chie”, which was wrong. The answer is “Everyone”.']);
+  await closePage(page);
+});
+
 test('the chapter ends with the reader’s first predictions, a sheet to print, a share button and chapter 2', async () => {
   const page = await openPage(site.browser, `${site.url}1/`, { prepare() {} });
   const cards = await page.locator('[data-card]').count();

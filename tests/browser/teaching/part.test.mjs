@@ -57,7 +57,8 @@ for (const [device, options] of sample('devices', [['a laptop', LAPTOP], ['a pho
     assert.deepEqual(await accessibilityProblems(page, '#end-card, #part-steps'), []);
     assert.match(await page.evaluate(() => localStorage.getItem('netsplit.played')), /^elsewhere \S+$/);
     assert.equal(await page.locator('.reminder.done').count(), 1);
-    assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.predictions')), null);
+    const predicted = await page.evaluate(() => Object.keys(JSON.parse(localStorage.getItem('netsplit.predictions'))));
+    assert.deepEqual(predicted, [(await page.getAttribute('#part', 'data-deeper')).split('/').pop()]);
     await page.click('#open-in-lab');
     await page.waitForSelector(`.with-tools [data-run-hash="${hash}"]`);
     assertClean(page);

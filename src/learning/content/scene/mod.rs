@@ -378,17 +378,23 @@ impl Scene {
         self.knobs.iter().enumerate().find_map(|(index, knob)| Some((index, place(knob)?)))
     }
 
-    /// The question of the first prediction whose result the scene reveals.
-    pub fn prediction(&self) -> Option<&str> {
-        self.prediction_with_answers().map(|(question, _)| question)
-    }
-
-    pub fn prediction_with_answers(&self) -> Option<(&str, &[Answer])> {
-        let asked = &self.beats[..=self.beats.iter().position(Beat::reveals_bet)?];
-        asked.iter().rev().find_map(|beat| match &beat.cue {
-            Cue::Bet(answers) => Some((beat.ask.as_str(), answers.as_slice())),
-            _ => None,
-        })
+    /// The predictions whose result the scene reveals. Picking a seat has no result, and neither has a game.
+    pub fn predictions(&self) -> Vec<Prediction<'_>> {
+        let mut predictions = Vec::new();
+        let mut open = None;
+        for beat in self.beats.iter().filter(|_| !self.is_play) {
+            if let Cue::Bet(answers) = &beat.cue {
+                open = Some((&beat.ask, answers));
+            }
+            if let Some((question, answers)) = open.take_if(|_| beat.reveals_bet()) {
+                let key = match predictions.len() {
+                    0 => self.slug.clone(),
+                    earlier => format!("{}.{}", self.slug, earlier + 1),
+                };
+                predictions.push(Prediction { key, question, answers });
+            }
+        }
+        predictions
     }
 
     /// The texts that may contain links to the glossary and elsewhere.
@@ -399,6 +405,13 @@ impl Scene {
     pub fn is_far(&self) -> bool {
         self.people.iter().any(|person| person.position.is_some())
     }
+}
+
+pub struct Prediction<'a> {
+    /// The key of the reader's stored answer: the scene's id, followed by `.2`, `.3` and so on after its first prediction.
+    pub key: String,
+    pub question: &'a str,
+    pub answers: &'a [Answer],
 }
 
 /// The placeholder for the result of the bet.

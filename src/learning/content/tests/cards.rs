@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::chapters::Book;
+use crate::scene::Prediction;
 use crate::terms::linked;
 
 fn book() -> Book {
@@ -40,7 +41,7 @@ fn both_parts_of_a_card_share_their_takeaway_and_their_cast_but_not_their_predic
     assert_eq!(pairs.len(), 11);
     for (main, deeper) in pairs {
         assert_eq!((&main.card, &main.example), (&deeper.card, &deeper.example));
-        assert_ne!(main.prediction(), deeper.prediction());
+        assert_ne!(main.predictions()[0].question, deeper.predictions()[0].question);
         let is_cast = |name: &String| ["Ada", "Bo", "Chie"].contains(&name.as_str());
         assert!(deeper.names.clients.iter().all(is_cast), "{}", deeper.slug);
     }
@@ -50,17 +51,21 @@ fn both_parts_of_a_card_share_their_takeaway_and_their_cast_but_not_their_predic
 #[ignore = "slow"]
 fn a_prediction_is_a_question_with_exactly_one_right_answer() {
     for scene in scenes().iter().filter(|scene| is_ours(scene) && !scene.is_play) {
-        let question = scene.prediction().unwrap_or_else(|| panic!("{} has no prediction", scene.slug));
-        let asking = scene.beats.iter().find(|beat| beat.ask == question).expect("the beat that asks");
-        let Cue::Bet(answers) = &asking.cue else { unreachable!("a prediction has answers") };
-        let mut right = Vec::new();
+        let predictions = scene.predictions();
+        assert!(!predictions.is_empty(), "{} has no prediction", scene.slug);
+        let mut right = vec![Vec::new(); predictions.len()];
         play(scene, 0, |player| {
-            if player.bet_won().is_some() {
-                right = answers.iter().map(|answer| player.dialogue().holds(&answer.right)).collect();
+            let dialogue = player.dialogue();
+            let asked = predictions.iter().position(|one| std::ptr::eq(one.answers, dialogue.answers()));
+            if let Some(index) = asked.filter(|_| player.bet_won().is_some()) {
+                right[index] =
+                    dialogue.answers().iter().map(|answer| dialogue.holds(&answer.right)).collect();
             }
         });
-        assert!(question.ends_with('?') && answers.len() >= 2, "{}: {question}", scene.slug);
-        assert_eq!(right.iter().filter(|is_right| **is_right).count(), 1, "{}: {right:?}", scene.slug);
+        for (Prediction { key, question, answers }, right) in predictions.into_iter().zip(right) {
+            assert!(question.ends_with('?') && answers.len() >= 2, "{key}: {question}");
+            assert_eq!(right.iter().filter(|is_right| **is_right).count(), 1, "{key}: {right:?}");
+        }
     }
 }
 

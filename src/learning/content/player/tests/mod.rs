@@ -115,6 +115,24 @@ fn an_answer_gets_its_verdict_as_soon_as_the_run_shows_it_and_a_wrong_one_is_cor
 
 #[test]
 #[ignore = "slow"]
+fn every_prediction_is_reported_under_its_own_key_and_the_first_under_the_scenes_id() {
+    for (scene, _) in book() {
+        let keys: Vec<_> = scene.predictions().into_iter().map(|one| one.key).collect();
+        assert_eq!(keys.len(), questions(&scene).count(), "{}", scene.slug);
+        for ((beat, _), (key, number)) in questions(&scene).zip(keys.iter().zip(1..)) {
+            assert_eq!(
+                *key,
+                if number == 1 { scene.slug.clone() } else { format!("{}.{number}", scene.slug) }
+            );
+            let report = answered(&scene, beat, 0).dialogue().prediction();
+            let parts: Vec<_> = report.split('|').collect();
+            assert!(matches!(parts[..], ["right" | "wrong", own, _, _] if own == key), "{key}: {report}");
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow"]
 fn the_position_of_the_right_answer_varies() {
     let mut all = Vec::new();
     for (scene, is_deeper) in book() {
@@ -222,7 +240,7 @@ fn a_prediction_is_reported_with_the_right_answer_and_skipping_is_not_saved() {
     for press in [Press::Skip, Press::Go, Press::Answer(0), Press::Skip] {
         reader.press(press);
     }
-    assert_eq!(reader.player().dialogue().prediction(), "open|Both", "the goal isn’t met yet");
+    assert_eq!(reader.player().dialogue().prediction(), "open|cap|Both", "the goal isn’t met yet");
     assert_eq!(reader.save(), "g a0");
     assert_eq!(reader.player().result().expect("a result").label, "Both served");
     reader.press(Press::Hint);
@@ -231,7 +249,7 @@ fn a_prediction_is_reported_with_the_right_answer_and_skipping_is_not_saved() {
     assert_eq!(resumed.player().buttons(), reader.player().buttons());
     reader.press(Press::Go);
     reader.player_mut().settle();
-    assert_eq!(reader.player().dialogue().prediction(), "wrong|Both|Only Ada");
+    assert_eq!(reader.player().dialogue().prediction(), "wrong|cap|Both|Only Ada");
 }
 
 #[test]
