@@ -2,6 +2,7 @@
 
 use gloo::events::EventListener;
 use netsplit_practice::address::{Address, MIXED, SECTIONS};
+use netsplit_practice::attempt::Attempt;
 use netsplit_practice::quiz::Quiz;
 use netsplit_practice::scores::Scores;
 use netsplit_practice::{Kind, Question};
@@ -9,7 +10,7 @@ use yew::prelude::*;
 
 use crate::card::Card;
 use crate::sheet::Sheet;
-use crate::{Shared, browser, score, texts};
+use crate::{Shared, browser, score, storage, texts};
 
 /// A quiz's seed is short enough to read out to a class.
 const QUIZ_SEEDS: u32 = 1_000_000;
@@ -39,31 +40,23 @@ pub(crate) struct App {
     /// Whether the next render moves the focus to the heading.
     moves_focus: bool,
     heading: NodeRef,
-    _listener: EventListener,
+    _listeners: [EventListener; 3],
 }
 
 enum Mode {
-    Endless {
-        title: String,
-        kinds: Vec<&'static Kind>,
-        chapter: Option<u32>,
-        asked: Asked,
-    },
-    /// `current` is past the last question once the quiz is finished.
-    Quiz {
-        quiz: Quiz,
-        questions: Vec<Asked>,
-        results: Vec<bool>,
-        current: usize,
-    },
+    Endless { title: String, kinds: Vec<&'static Kind>, chapter: Option<u32>, asked: Asked },
+    Quiz { quiz: Quiz, questions: Vec<Asked>, attempt: Attempt },
     Failed(String),
 }
 
 pub(crate) enum Message {
     AddressChanged,
+    /// Another tab may have continued the quiz, or a later page that the reader has come back from.
+    StorageChanged,
     Marked(bool),
     Next,
     Retake,
+    Abandon,
 }
 
 fn draw_question(
@@ -101,8 +94,7 @@ impl Mode {
             }
             Ok(Address::Quiz(quiz)) => {
                 let questions: Vec<_> = quiz.questions().into_iter().map(Asked::from).collect();
-                let (results, current) = browser::stored_results(quiz, questions.len());
-                Self::Quiz { quiz, questions, results, current }
+                Self::Quiz { quiz, attempt: storage::attempt(quiz, questions.len()), questions }
             }
             Err(problem) => Self::Failed(problem),
         }
@@ -123,7 +115,7 @@ impl Mode {
     fn asked(&self) -> Option<&Asked> {
         match self {
             Self::Endless { asked, .. } => Some(asked),
-            Self::Quiz { questions, current, .. } => questions.get(*current),
+            Self::Quiz { questions, attempt, .. } => questions.get(attempt.current),
             Self::Failed(_) => None,
         }
     }
@@ -134,9 +126,14 @@ impl Component for App {
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> Self {
-        let (scores, link) = (browser::stored_scores().unwrap_or_default(), ctx.link().clone());
+        let scores = storage::scores().unwrap_or_default();
         let own_chapter = browser::own_chapter();
-        let start = || own_chapter.map_or_else(Address::mixed, |_| Address::Quiz(draw_quiz(own_chapter)));
+        let own_quiz = || storage::unfinished().latest(own_chapter).unwrap_or_else(|| draw_quiz(own_chapter));
+        let start = || own_chapter.map_or_else(Address::mixed, |_| Address::Quiz(own_quiz()));
+        let listen = |event: &'static str, message: fn() -> Message| {
+            let link = ctx.link().clone();
+            EventListener::new(&browser::window(), event, move |_| link.send_message(message()))
+        };
         let address = read_address(own_chapter);
         // A topic's fragment is also an id in the list of topics, so Tab would start below the question.
         let moves_focus = address.is_some() && own_chapter.is_none();
@@ -149,9 +146,11 @@ impl Component for App {
             screen: 0,
             moves_focus,
             heading: NodeRef::default(),
-            _listener: EventListener::new(&browser::window(), "hashchange", move |_| {
-                link.send_message(Message::AddressChanged);
-            }),
+            _listeners: [
+                listen("hashchange", || Message::AddressChanged),
+                listen("storage", || Message::StorageChanged),
+                listen("pageshow", || Message::StorageChanged),
+            ],
         }
     }
 
@@ -165,6 +164,14 @@ impl Component for App {
                 self.mode = Mode::new(address, &self.scores);
                 self.offered = draw_quiz(self.own_chapter.or(self.mode.chapter()));
             }
+            (Message::StorageChanged, Mode::Quiz { quiz, questions, attempt }) => {
+                let stored = storage::attempt(*quiz, questions.len());
+                if attempt.is_behind(&stored) {
+                    (*attempt, self.screen) = (stored, self.screen + 1);
+                }
+                return true;
+            }
+            (Message::StorageChanged, _) => return true,
             (Message::Marked(is_right), _) => {
                 self.record(is_right);
                 return true;
@@ -172,15 +179,19 @@ impl Component for App {
             (Message::Next, Mode::Endless { kinds, chapter, asked, .. }) => {
                 *asked = draw_question(&self.scores, kinds, *chapter, Some(asked.kind));
             }
-            (Message::Next, Mode::Quiz { quiz, results, current, .. }) => {
-                *current = results.len();
-                browser::store_results(*quiz, results, *current);
+            (Message::Next, Mode::Quiz { quiz, questions, attempt }) => {
+                attempt.current = attempt.results.len();
+                storage::save_attempt(*quiz, attempt, questions.len());
             }
-            (Message::Retake, Mode::Quiz { quiz, results, current, .. }) => {
-                (*results, *current) = (Vec::new(), 0);
-                browser::store_results(*quiz, results, *current);
+            (Message::Retake, Mode::Quiz { quiz, questions, attempt }) => {
+                *attempt = Attempt::default();
+                storage::save_attempt(*quiz, attempt, questions.len());
             }
-            (Message::Next | Message::Retake, _) => {}
+            (Message::Abandon, Mode::Quiz { quiz, .. }) => {
+                storage::abandon(*quiz);
+                return false;
+            }
+            (Message::Next | Message::Retake | Message::Abandon, _) => {}
         }
         (self.screen, self.moves_focus) = (self.screen + 1, true);
         true
@@ -191,10 +202,12 @@ impl Component for App {
             (Mode::Endless { title, kinds, .. }, Some(Asked { kind, .. })) if kinds.len() > 1 => {
                 texts::within(title, kind.title)
             }
-            (Mode::Quiz { questions, current, .. }, Some(Asked { kind, .. })) => {
-                texts::position(current + 1, questions.len(), kind.title)
+            (Mode::Quiz { questions, attempt, .. }, Some(Asked { kind, .. })) => {
+                texts::position(attempt.current + 1, questions.len(), kind.title)
             }
-            (Mode::Quiz { results, .. }, None) if self.own_chapter.is_some() => score::sentence(results),
+            (Mode::Quiz { attempt, .. }, None) if self.own_chapter.is_some() => {
+                score::sentence(&attempt.results)
+            }
             (Mode::Quiz { quiz, .. }, None) => match quiz.chapter() {
                 Some(chapter) => texts::chapter_quiz(quiz.seed, chapter),
                 None => texts::quiz(quiz.seed),
@@ -203,8 +216,8 @@ impl Component for App {
             (Mode::Failed(_), _) => texts::BAD_LINK.to_owned(),
         };
         let (is_last, is_missed) = match &self.mode {
-            Mode::Quiz { questions, results, current, .. } => {
-                (current + 1 == questions.len(), results.get(*current) == Some(&false))
+            Mode::Quiz { questions, attempt, .. } => {
+                (attempt.current + 1 == questions.len(), attempt.is_on_missed_question())
             }
             _ => (false, false),
         };
@@ -226,7 +239,10 @@ impl Component for App {
                     <h2 ref={self.heading.clone()} tabindex="-1">{ heading }</h2>
                     if self.own_chapter.is_none() { { self.tools() } }
                 </div>
-                <div class={sheet.is_some().then_some("in-quiz")}>{ card.unwrap_or_else(|| self.ending(ctx)) }</div>
+                <div class={sheet.is_some().then_some("in-quiz")}>
+                    { card.unwrap_or_else(|| self.ending(ctx)) }
+                    { self.abandon_link(ctx) }
+                </div>
                 { sheet.unwrap_or_default() }
             </>
         }
@@ -257,41 +273,60 @@ impl App {
     fn record(&mut self, is_right: bool) {
         let Some(Asked { kind, .. }) = self.mode.asked() else { return };
         // Another tab may have added results.
-        self.scores = browser::stored_scores().unwrap_or_else(|| self.scores.clone());
+        self.scores = storage::scores().unwrap_or_else(|| self.scores.clone());
         self.scores.add(kind, is_right);
-        if let Mode::Quiz { quiz, questions, results, current } = &mut self.mode {
-            results.push(is_right);
-            browser::store_results(*quiz, results, *current);
-            // The last answer stores the score. The score's page must not, because the Back button can show an older one.
-            if let Some(chapter) = self.own_chapter.filter(|_| results.len() == questions.len()) {
-                self.scores.set_quiz(chapter, score::right_answers(results), results.len());
+        if let Mode::Quiz { quiz, questions, attempt } = &mut self.mode {
+            attempt.results.push(is_right);
+            storage::save_attempt(*quiz, attempt, questions.len());
+            // The last answer finishes the quiz. The reader may never open the score's page, and the Back button can show an older one.
+            if let Some(chapter) = quiz.chapter().filter(|_| attempt.results.len() == questions.len()) {
+                self.scores.set_quiz(chapter, score::right_answers(&attempt.results), questions.len());
+                storage::mark_quiz_done(chapter);
             }
         }
-        browser::store_scores(&self.scores);
+        storage::save_scores(&self.scores);
     }
 
     /// `static/scripts/site/sharing.js` runs the two buttons.
     fn tools(&self) -> Html {
-        let start =
-            self.offered.chapter().map_or_else(|| texts::START_QUIZ.to_owned(), texts::start_chapter_quiz);
+        let Mode::Quiz { quiz, .. } = &self.mode else { return self.practice_links() };
+        html! {
+            <div class="page-tools">
+                <span key={quiz.fragment()}>
+                    <span hidden=true>{ browser::link_to(*quiz) }</span>
+                    <button data-copy="quiz">{ texts::COPY_LINK }</button>
+                </span>
+                <button data-control="print">{ texts::PRINT }</button>
+            </div>
+        }
+    }
+
+    fn practice_links(&self) -> Html {
+        let chapter = self.offered.chapter();
+        let (quiz, label) = match (storage::unfinished().latest(chapter), chapter) {
+            (Some(unfinished), _) => (unfinished, texts::CONTINUE_QUIZ.to_owned()),
+            (None, Some(chapter)) => (self.offered, texts::start_chapter_quiz(chapter)),
+            (None, None) => (self.offered, texts::START_QUIZ.to_owned()),
+        };
         let [topics, exercises] = SECTIONS.map(|id| format!("#{id}"));
         html! {
             <div class="page-tools">
-                if let Mode::Quiz { quiz, .. } = &self.mode {
-                    <span key={quiz.fragment()}>
-                        <span hidden=true>{ browser::link_to(*quiz) }</span>
-                        <button data-copy="quiz">{ texts::COPY_LINK }</button>
-                    </span>
-                } else {
-                    <a href={self.offered.fragment()} data-control="start-quiz">{ start }</a>
-                }
-                if matches!(self.mode, Mode::Quiz { .. }) {
-                    <button data-control="print">{ texts::PRINT }</button>
-                } else {
-                    <a href={topics}>{ texts::CHOOSE_TOPIC }</a>
-                    <a href={exercises}>{ texts::EXERCISES }</a>
-                }
+                <a href={quiz.fragment()} data-control="start-quiz">{ label }</a>
+                <a href={topics}>{ texts::CHOOSE_TOPIC }</a>
+                <a href={exercises}>{ texts::EXERCISES }</a>
             </div>
+        }
+    }
+
+    /// The other links to a quiz continue an unfinished one, so this is the way to a new one.
+    fn abandon_link(&self, ctx: &Context<Self>) -> Html {
+        let Mode::Quiz { questions, attempt, .. } = &self.mode else { return Html::default() };
+        html! {
+            if attempt.is_unfinished(questions.len()) {
+                <p class="page-tools abandon">
+                    <a href={self.offered.fragment()} data-control="new-quiz" onclick={ctx.link().callback(|_| Message::Abandon)}>{ texts::NEW_QUIZ }</a>
+                </p>
+            }
         }
     }
 
@@ -302,7 +337,7 @@ impl App {
         let class = classes!("action", is_practice_page.then_some("filled"));
         let another = html! { <a {class} href={self.offered.fragment()} data-control="new-quiz">{ texts::NEW_QUIZ }</a> };
         match &self.mode {
-            Mode::Quiz { questions, results, .. } => html! {
+            Mode::Quiz { questions, attempt: Attempt { results, .. }, .. } => html! {
                 <div class="practice-ending" data-quiz-score={score::right_answers(results).to_string()}>
                     if is_practice_page {
                         <p class="intro">{ score::sentence(results) }</p>

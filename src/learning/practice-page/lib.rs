@@ -7,6 +7,7 @@ mod figure;
 mod playback;
 mod score;
 mod sheet;
+mod storage;
 mod texts;
 
 use std::ops::Deref;

@@ -22,6 +22,7 @@ texts! {
     BAD_LINK = "This link doesn’t open";
     START_QUIZ = "Quiz on all chapters";
     start_chapter_quiz(chapter) = "Quiz on chapter {chapter}";
+    CONTINUE_QUIZ = "Continue your quiz";
     NEW_QUIZ = "Start another quiz";
     RETAKE = "Retake this quiz";
     PRACTISE_ALL = "Practise all topics";

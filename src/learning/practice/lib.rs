@@ -9,6 +9,7 @@
 //! | `script` | builds and plays a scenario |
 //! | [`kinds`] | the generators, one file each |
 //! | [`quiz`] | the questions on a chapter or on the whole book, as a link |
+//! | [`attempt`] | the reader's answers to a quiz, and the unfinished quizzes |
 //! | [`scores`] | the reader's recent results, and the choice of the next kind |
 //! | [`address`] | reads the page's address |
 //!
@@ -19,6 +20,7 @@
 //! practice draws every case.
 
 pub mod address;
+pub mod attempt;
 mod draws;
 pub mod figure;
 pub mod kinds;

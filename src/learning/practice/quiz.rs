@@ -96,13 +96,17 @@ impl Quiz {
         self.chapter
     }
 
-    /// Such as `#/quiz/v3/r15/12345`, or `#/quiz/v4/r15/c3/12345` for chapter 3.
-    pub fn fragment(self) -> String {
+    /// Such as `v3/r15/12345`, or `v4/r15/c3/12345` for chapter 3.
+    pub fn code(self) -> String {
         let (version, revision, seed) = (self.version, self.revision, self.seed);
         match self.chapter {
-            Some(chapter) => format!("#/quiz/v{version}/r{revision}/c{chapter}/{seed}"),
-            None => format!("#/quiz/v{version}/r{revision}/{seed}"),
+            Some(chapter) => format!("v{version}/r{revision}/c{chapter}/{seed}"),
+            None => format!("v{version}/r{revision}/{seed}"),
         }
+    }
+
+    pub fn fragment(self) -> String {
+        format!("#/quiz/{}", self.code())
     }
 
     /// Reads the part of a fragment that follows `#/quiz`.

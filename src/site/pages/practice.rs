@@ -54,7 +54,7 @@ pub(super) fn with_app(mut page: Page) -> Page {
     Page { module: Some(COURSE.module), ..page }
 }
 
-/// A fresh quiz on one chapter, for a page that was made [`with_app`].
+/// The quiz on one chapter, for a page that was made [`with_app`].
 pub(super) fn quiz_app(links: &Links<'_>, chapter: &Chapter) -> Html {
     html! {
         <div class="practice">

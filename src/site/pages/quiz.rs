@@ -21,7 +21,7 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Option<Page> {
     let links = Links::new(content, &page);
     let body = html! {
         <>
-            <main class="column chapter-quiz" data-this-card={quiz.ids}>
+            <main class="column chapter-quiz" data-this-activity={quiz.ids}>
                 <div class="title">{ position.bar(&links) }<h1><b>{ quiz.name }</b></h1></div>
                 { quiz_app(&links, chapter) }
                 { onward(&links, [position.next.clone()]) }

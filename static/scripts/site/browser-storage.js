@@ -11,6 +11,7 @@ const browserStorage = (() => {
     earlier: 'netsplit.progress',
     predictions: 'netsplit.predictions',
     practice: 'netsplit.practice',
+    quizzes: 'netsplit.quizzes',
     lastOpened: 'netsplit.last-scene',
   };
 

@@ -1,5 +1,6 @@
 //! Checks the generators over many seeds, and the quiz links, marking and scores.
 
+mod attempts;
 mod chapters;
 mod digests;
 mod frozen;
