@@ -5,7 +5,7 @@
 const browserStorage = (() => {
   'use strict';
 
-  /** docs/develop/stored-formats.md describes their values. */
+  /** docs/develop/stored-formats.md describes their values. A reset clears all of them. */
   const KEYS = {
     played: 'netsplit.played',
     earlier: 'netsplit.progress',
@@ -13,6 +13,7 @@ const browserStorage = (() => {
     practice: 'netsplit.practice',
     quizzes: 'netsplit.quizzes',
     lastOpened: 'netsplit.last-scene',
+    id: 'netsplit.progress-id',
   };
 
   /** @type {<T>(use: () => T) => T | null} */

@@ -47,15 +47,6 @@
     show();
   }).observe(page, { attributeFilter: ['data-end'] });
 
-  addEventListener('click', ({ target }) => {
-    if (!(target instanceof Element)) return;
-    if (target.closest('[data-control="reset-progress"]') && confirm('Forget your finished scenes, solved levels and exercises, predictions and practice scores?')) {
-      for (const key of Object.values(KEYS)) local.set(key, null);
-      // The browser sends this event only to other tabs.
-      dispatchEvent(new Event('storage'));
-    }
-  });
-
   // Another tab may have finished a scene, and the Back button may restore this page as it was.
   addEventListener('storage', show);
   addEventListener('pageshow', ({ persisted }) => persisted && show());
