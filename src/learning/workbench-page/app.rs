@@ -45,6 +45,8 @@ pub(crate) struct App {
     engine: Engine,
     /// The updates that arrived before the page's own engine, which it needs to draw a run.
     waiting: Vec<Update>,
+    /// Whether the reader has started a test. The one that starts by itself earns no tick, because that would undo a reset.
+    has_tested: bool,
     /// Whether the next render scrolls the editor to the marked line.
     reveals_line: bool,
     /// The element that gets the focus after the next render.
@@ -135,12 +137,13 @@ impl Component for App {
             tester: None,
             engine: Engine::Missing,
             waiting: Vec::new(),
+            has_tested: false,
             reveals_line: false,
             focus: None,
             _listeners: [shortcut, changed, shown],
         };
         app.start(Workbench::test);
-        app
+        Self { has_tested: false, ..app }
     }
 
     fn update(&mut self, _: &Context<Self>, message: Message) -> bool {
@@ -270,6 +273,7 @@ impl App {
         if !matches!(self.bench.results.state(), State::Passed | State::Failed) {
             self.tester = Tester::start(&self.link.callback(Message::Received));
         }
+        self.has_tested = true;
         self.waiting.clear();
         let job = job(&mut self.bench);
         self.tester.iter().for_each(|tester| tester.run(&job));
@@ -280,7 +284,7 @@ impl App {
         self.reveals_line |=
             matches!(update, Update::Failed(_)) && self.bench.results.source == self.bench.draft.text();
         self.bench.receive(update);
-        if self.bench.is_solved() {
+        if self.has_tested && self.bench.is_solved() {
             saving::mark_solved(&self.bench.exercise);
         }
     }

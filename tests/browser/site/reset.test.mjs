@@ -1,6 +1,7 @@
 // After a reset, no page that was open before it brings the old progress back.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 
 import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control } from '../support/lab.mjs';
@@ -45,6 +46,18 @@ test('Back finds a scene on the cluster at its first step', async () => {
   await reset(page);
   await page.goBack();
   await expect(step).toContainText('Step 1');
+  await closePage(page);
+});
+
+test('a solved exercise keeps its draft, but is done again only after its tests are run', async () => {
+  const solution = readFileSync(new URL('../../exercises/survive-a-crash/reference.js', import.meta.url), 'utf8');
+  const page = await open('progress/');
+  await page.evaluate((draft) => localStorage.setItem('netsplit.exercise.survive-a-crash', draft), solution);
+  await page.goto(`${site.url}exercises/survive-a-crash/`);
+  await page.locator('.workbench[data-state="passed"]').waitFor();
+  assert.deepEqual(await stored(page), []);
+  await control(page, 'run-tests').click();
+  await expect.poll(() => stored(page)).toEqual(['exercise.survive-a-crash']);
   await closePage(page);
 });
 
