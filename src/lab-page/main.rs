@@ -39,6 +39,6 @@ fn start_in_browser() {
         let root = gloo::utils::document().get_element_by_id("app").expect("the lab’s page has #app");
         // Remove the loading message.
         root.set_inner_html("");
-        yew::Renderer::<shell::Shell>::with_root_and_props(root, arrival).render();
+        yew::Renderer::<shell::root::Root>::with_root_and_props(root, arrival).render();
     });
 }

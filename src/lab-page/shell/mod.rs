@@ -1,4 +1,4 @@
-//! The root component, which owns the lab. It forwards user actions and browser events, performs the effects, and runs the
+//! The shell, which owns the lab. It forwards user actions and browser events, performs the effects, and runs the
 //! frame loop. Frames stop once the lab needs no more: see `Lab::needs_frame`.
 
 pub(crate) mod announcer;
@@ -16,6 +16,7 @@ pub(crate) mod header;
 pub(crate) mod menus;
 pub(crate) mod modules;
 pub(crate) mod panels;
+pub(crate) mod root;
 pub(crate) mod scripting_code;
 pub(crate) mod sharding_code;
 #[cfg(not(target_arch = "wasm32"))]
@@ -40,6 +41,7 @@ use netsplit_lab::state::page::route::Embedded;
 use netsplit_scenario::Session;
 use netsplit_sim::frame::Status;
 use web_sys::Element;
+use yew::html::Scope;
 
 use crate::design::setup::flaw;
 use crate::design::setup::headline::Headline;
@@ -49,7 +51,6 @@ use crate::explain::watch::WatchBar;
 use crate::explain::watch::rows::ClientRows;
 use crate::map::host::MapHost;
 use crate::shell::announcer::LiveRegion;
-use crate::shell::arrival::Arrival;
 use crate::shell::caption::Caption;
 use crate::shell::control_row::ControlRow;
 use crate::shell::dialogs::Notices;
@@ -63,12 +64,14 @@ use crate::state::widgets::lazy::{self, SCRIPTING, Services};
 use crate::state::widgets::prelude::*;
 use crate::teach::share::{self, LockedLine, embed_caption, embed_foot};
 use events::BrowserEvent;
+use root::{Requests, Root};
 
 const FRAME_BUDGET_MS: f64 = 6.0;
 const SCRIPT_REPLAY_BUDGET_MS: f64 = 40.0;
 
 pub(crate) enum Msg {
-    Do(Request),
+    /// A request has been added to the queue.
+    Requested,
     Frame(f64),
     /// The browser has shown the first frame.
     Shown,
@@ -87,7 +90,9 @@ struct Rendering {
     is_focus_early: bool,
 }
 
-pub(crate) struct Shell {
+struct Shell {
+    link: Scope<Root>,
+    requests: Requests,
     handle: Handle,
     moving: Moving,
     /// The link that is printed with the page.
@@ -120,15 +125,15 @@ pub(crate) struct Shell {
     _listeners: Vec<EventListener>,
 }
 
-impl Component for Shell {
-    type Message = Msg;
-    type Properties = Arrival;
-
-    fn create(ctx: &Context<Self>) -> Self {
+impl Shell {
+    /// Requests to the lab go through `dispatch`, which adds them to `requests`.
+    fn new(ctx: &Context<Root>, requests: Requests, dispatch: Callback<Request>) -> Self {
         let (lab, effects) = ctx.props().open();
-        let handle = Handle::new(lab, ctx.link().callback(Msg::Do));
+        let handle = Handle::new(lab, dispatch);
         let page = handle.to(To::A);
         let mut shell = Self {
+            link: ctx.link().clone(),
+            requests,
             services: lazy::here().map(|tools| (tools.services)(&page)),
             waiting: Vec::new(),
             deferred: None,
@@ -155,15 +160,11 @@ impl Component for Shell {
         shell.maps.iter_mut().for_each(|host| {
             host.renew();
         });
-        shell.perform(ctx, effects);
+        shell.perform(effects);
         shell
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        self.take(ctx, msg)
-    }
-
-    fn view(&self, _ctx: &Context<Self>) -> Html {
+    fn view(&self) -> Html {
         let handle = &self.handle;
         let page = handle.to(To::A);
         let titles = handle.look(|lab, _| lab.side_titles());
@@ -274,21 +275,21 @@ impl Component for Shell {
         }
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first_render: bool) {
+    fn rendered(&mut self, first_render: bool) {
         if first_render {
-            self.wake(ctx);
+            self.wake();
         }
         self.frame_rate.drawn(platform::clock_ms());
         self.maps.iter_mut().for_each(MapHost::rendered);
         let should_prefetch = tools::follow(&self.handle.read());
-        Self::fetch_tools(ctx, should_prefetch);
+        self.fetch_tools(should_prefetch);
         let Rendering { waiting_frame, is_focus_early } = self.rendering.take().unwrap_or_default();
         if !is_focus_early {
             self.move_focus();
         }
         self.moving.show(&self.handle.read());
         if let Some(at_ms) = waiting_frame {
-            ctx.link().send_message(Msg::Frame(at_ms));
+            self.link.send_message(Msg::Frame(at_ms));
         }
     }
 }
@@ -309,44 +310,31 @@ fn run_note(lab: &Lab, note: &str) -> Html {
 }
 
 impl Shell {
-    fn take(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    fn take(&mut self, msg: Msg) -> bool {
         match msg {
-            Msg::Do(command) if !modules::has(command.needs) => {
-                self.deferred = Some(command);
-                self.show_download(ctx, Some(Download::Running));
-                self.continue_deferred(ctx);
-            }
-            Msg::Do(command) => {
-                self.adopt_tools(ctx);
-                // A later choice replaces one that is still waiting.
-                if command.needs != Needs::default() && self.deferred.take().is_some() {
-                    self.show_download(ctx, None);
-                }
-                self.dispatch(ctx, &command);
-                self.continue_deferred(ctx);
-            }
+            Msg::Requested => _ = self.take_request(),
             Msg::Downloaded => {
                 self.is_downloading = false;
-                self.adopt_tools(ctx);
-                self.continue_deferred(ctx);
+                self.adopt_tools();
+                self.continue_deferred();
             }
             Msg::DownloadFailed => {
                 self.is_downloading = false;
                 if self.handle.read().download().is_some() {
-                    self.show_download(ctx, Some(Download::Failed));
+                    self.show_download(Some(Download::Failed));
                 }
             }
             Msg::Browser(BrowserEvent::Key(event)) => {
                 let command = events::key(&self.handle.read(), &event);
                 if let Some(command) = command {
-                    self.dispatch(ctx, &command);
+                    self.dispatch(&command);
                 }
             }
-            Msg::Browser(BrowserEvent::Pressed) => Self::fetch_tools(ctx, true),
+            Msg::Browser(BrowserEvent::Pressed) => self.fetch_tools(true),
             Msg::Browser(BrowserEvent::Fetched) => {
-                self.adopt_tools(ctx);
+                self.adopt_tools();
                 self.frame_rate.dirty = true;
-                self.wake(ctx);
+                self.wake();
             }
             Msg::Browser(BrowserEvent::Measured) => self.maps.iter().for_each(MapHost::measure),
             Msg::Browser(BrowserEvent::Stored) => {
@@ -358,7 +346,7 @@ impl Shell {
                 self.read_colours();
                 // Paint immediately, because a page that is being printed gets no more frames.
                 self.paint();
-                self.wake(ctx);
+                self.wake();
             }
             Msg::Shown => {
                 self.is_shown = true;
@@ -367,7 +355,7 @@ impl Shell {
             Msg::Frame(at_ms) => match &mut self.rendering {
                 Some(rendering) => rendering.waiting_frame = Some(at_ms),
                 None => {
-                    self.rendering = self.animate(ctx, at_ms).then(Rendering::default);
+                    self.rendering = self.animate(at_ms).then(Rendering::default);
                     return self.rendering.is_some();
                 }
             },
@@ -375,28 +363,47 @@ impl Shell {
         false
     }
 
+    /// Handles the oldest request. Returns false if there is none.
+    fn take_request(&mut self) -> bool {
+        let request = self.requests.borrow_mut().pop_front();
+        request.map(|request| self.handle_request(request)).is_some()
+    }
+
+    fn handle_request(&mut self, request: Request) {
+        if modules::has(request.needs) {
+            self.adopt_tools();
+            // A later choice replaces one that is still waiting.
+            if request.needs != Needs::default() && self.deferred.take().is_some() {
+                self.show_download(None);
+            }
+            self.dispatch(&request);
+        } else {
+            self.deferred = Some(request);
+            self.show_download(Some(Download::Running));
+        }
+        self.continue_deferred();
+    }
+
     /// Starts using the tools, if they have just arrived.
-    fn adopt_tools(&mut self, ctx: &Context<Self>) {
+    fn adopt_tools(&mut self) {
         let Some(tools) = lazy::here().filter(|_| self.services.is_none()) else { return };
         self.services = Some((tools.services)(&self.handle.to(To::A)));
-        self.dispatch(ctx, &Request::new(To::A, |lab, _| (tools.add_to_lab)(lab)));
+        self.dispatch(&Request::new(To::A, |lab, _| (tools.add_to_lab)(lab)));
         let waiting = std::mem::take(&mut self.waiting);
-        self.perform(ctx, waiting);
+        self.perform(waiting);
     }
 
     /// Performs the deferred action if its modules are here, and otherwise downloads them. The action's notice controls this:
     /// “Try again” puts it back to running, and dismissing it cancels the action.
-    fn continue_deferred(&mut self, ctx: &Context<Self>) {
+    fn continue_deferred(&mut self) {
         let Some(action) = self.deferred.clone() else { return };
         let download = self.handle.read().download();
         match download {
             None => self.deferred = None,
-            Some(Download::Running) if modules::has(action.needs) => {
-                self.take(ctx, Msg::Do(action));
-            }
+            Some(Download::Running) if modules::has(action.needs) => self.handle_request(action),
             Some(Download::Running) if !self.is_downloading => {
                 self.is_downloading = true;
-                ctx.link().send_future(async move {
+                self.link.send_future(async move {
                     if modules::load(action.needs).await { Msg::Downloaded } else { Msg::DownloadFailed }
                 });
             }
@@ -404,11 +411,11 @@ impl Shell {
         }
     }
 
-    fn show_download(&mut self, ctx: &Context<Self>, download: Option<Download>) {
-        self.dispatch(ctx, &Request::new(To::A, move |lab, _| lab.show_download(download)));
+    fn show_download(&mut self, download: Option<Download>) {
+        self.dispatch(&Request::new(To::A, move |lab, _| lab.show_download(download)));
     }
 
-    fn dispatch(&mut self, ctx: &Context<Self>, command: &Request) {
+    fn dispatch(&mut self, command: &Request) {
         if let Some(tools) = lazy::here().filter(|_| !command.follows) {
             (tools.catch_up_with_tabs)(&mut self.handle.write());
         }
@@ -417,14 +424,14 @@ impl Shell {
         let pointed = pointing(&self.handle.read());
         let before = self.handle.read().run(Side::A).session.seek_target();
         let effects = self.handle.write().dispatch(command.to, &*command.action);
-        self.perform(ctx, effects);
+        self.perform(effects);
         let went_back =
             |session: &Session| session.thinned_until().is_some() && session.seek_target() < before;
         if went_back(&self.handle.read().run(Side::A).session) {
             self.frame_rate.hold(platform::clock_ms());
         }
         self.frame_rate.dirty |= !command.follows || pointed != pointing(&self.handle.read());
-        self.wake(ctx);
+        self.wake();
     }
 
     fn store(&self, key: &'static str, value: &str) {
@@ -442,7 +449,7 @@ impl Shell {
         }
     }
 
-    fn perform(&mut self, ctx: &Context<Self>, effects: Vec<Effect>) {
+    fn perform(&mut self, effects: Vec<Effect>) {
         for effect in effects {
             if let (Some(rendering), Effect::Focus(..) | Effect::Show(_)) = (&mut self.rendering, &effect) {
                 rendering.is_focus_early = true;
@@ -469,7 +476,7 @@ impl Shell {
                     None => {
                         self.waiting.push(effect);
                         lazy::wanted();
-                        Self::fetch_tools(ctx, false);
+                        self.fetch_tools(false);
                     }
                 },
                 Effect::LoadScripting => {
@@ -491,7 +498,7 @@ impl Shell {
                     platform::project(on);
                     self.read_colours();
                     // The map is resized by the next layout.
-                    ctx.link().send_message(Msg::Browser(BrowserEvent::Measured));
+                    self.link.send_message(Msg::Browser(BrowserEvent::Measured));
                 }
                 Effect::FullScreen => platform::full_screen(),
             }
@@ -509,25 +516,25 @@ impl Shell {
         }
     }
 
-    fn fetch_tools(ctx: &Context<Self>, is_pressed: bool) {
-        let link = ctx.link().clone();
+    fn fetch_tools(&self, is_pressed: bool) {
+        let link = self.link.clone();
         tools::fetch(is_pressed, move || link.send_message(Msg::Browser(BrowserEvent::Fetched)));
     }
 
-    fn wake(&mut self, ctx: &Context<Self>) {
+    fn wake(&mut self) {
         self.frame_rate.wake(self.frame.is_none().then(platform::clock_ms));
         if self.frame.is_none() {
-            self.ask_for_frame(ctx);
+            self.ask_for_frame();
         }
     }
 
-    fn ask_for_frame(&mut self, ctx: &Context<Self>) {
-        let link = ctx.link().clone();
+    fn ask_for_frame(&mut self) {
+        let link = self.link.clone();
         self.frame = Some(request_animation_frame(move |at_ms| link.send_message(Msg::Frame(at_ms))));
     }
 
     /// Runs one frame: advances time, paints the animations, and re-renders the components if anything else changed.
-    fn animate(&mut self, ctx: &Context<Self>, at_ms: f64) -> bool {
+    fn animate(&mut self, at_ms: f64) -> bool {
         self.frame = None;
         let passed = self.frame_rate.frame(at_ms);
         let began = platform::clock_ms();
@@ -537,7 +544,7 @@ impl Shell {
         self.handle.write().workspace.clock.paces_snapshots = true;
         let effects = self.handle.write().tick(passed, &mut has_time);
         self.frame_rate.dirty |= self.handle.read().has_changed();
-        self.perform(ctx, effects);
+        self.perform(effects);
 
         // A drag counts as motion, because the latency meter follows it even while the run is paused.
         let (moves, is_holding) = (self.handle.read().is_moving(), self.handle.read().is_holding());
@@ -559,7 +566,7 @@ impl Shell {
             if self.is_shown {
                 self.remember();
             } else {
-                let link = ctx.link().clone();
+                let link = self.link.clone();
                 Timeout::new(0, move || link.send_message(Msg::Shown)).forget();
             }
         }
@@ -569,7 +576,7 @@ impl Shell {
 
         let waits = self.live_region.unsaid.is_some() || self.focus.is_some() || self.show.is_some();
         if !is_last || self.frame_rate.is_held() || waits {
-            self.ask_for_frame(ctx);
+            self.ask_for_frame();
         }
         changed || self.focus.is_some() || self.show.is_some()
     }

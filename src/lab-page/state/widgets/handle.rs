@@ -28,11 +28,17 @@ pub(crate) struct Request {
     pub(crate) follows: bool,
     /// The action waits until these parts of the program have been downloaded.
     pub(crate) needs: Needs,
+    /// The action runs before the event's handler returns, after all earlier requests.
+    pub(crate) is_immediate: bool,
 }
 
 impl Request {
     pub(crate) fn new(to: To, action: impl Fn(&mut Lab, Side) + 'static) -> Self {
-        Self { to, action: Rc::new(action), follows: false, needs: Needs::default() }
+        Self::of_shared(to, Rc::new(action))
+    }
+
+    fn of_shared(to: To, action: SharedAct) -> Self {
+        Self { to, action, follows: false, needs: Needs::default(), is_immediate: false }
     }
 }
 
@@ -120,6 +126,11 @@ impl Handle {
         self.dispatch.emit(Request::new(self.to, action));
     }
 
+    /// Like [`Self::act`], for what a browser allows only during the user's gesture. The lab must not be borrowed.
+    pub(crate) fn act_immediately(&self, action: impl Fn(&mut Lab, Side) + 'static) {
+        self.dispatch.emit(Request { is_immediate: true, ..Request::new(self.to, action) });
+    }
+
     pub(crate) fn follow(&self, action: impl Fn(&mut Lab, Side) + 'static) {
         self.dispatch.emit(Request { follows: true, ..Request::new(self.to, action) });
     }
@@ -149,7 +160,7 @@ impl Handle {
     }
 
     fn press_any(&self, action: SharedAct) -> Callback<yew::MouseEvent> {
-        let command = Request { to: self.to, action, follows: false, needs: Needs::default() };
+        let command = Request::of_shared(self.to, action);
         self.dispatch.reform(move |_| command.clone())
     }
 
