@@ -191,7 +191,7 @@ fn coordinate(lab: &Lab, endpoint: Endpoint, south: bool, handle: &Handle) -> Ht
     });
     let (label, name, km) = if south { (texts::SOUTH, "y", y_km) } else { (texts::EAST, "x", x_km) };
     html! {
-        <label>{ label }{ typed(html! { <input type="number" data-place={name} step="1" value={km.to_string()} onchange={set} /> }) }
+        <label>{ label }{ typed(html! { <input type="number" data-place={name} step="1" required=true value={km.to_string()} onchange={set} /> }) }
             <span class="unit">{ "km" }</span></label>
     }
 }

@@ -23,7 +23,7 @@ fn MetricsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
     let figures = changed(lab.shown_run());
     let select = handle.on(|lab, side, op| lab.run_mut(side).select(Some(Selected::Operation(op))));
-    let save = handle.press(|lab, side| {
+    let save = handle.hand_out(|lab, side| {
         files::save_csv(
             &mut lab.workspace.runs[side],
             "time-to-visible",

@@ -15,9 +15,9 @@ use crate::state::browser::diagram_input::keystroke;
 use crate::state::browser::pinch::ZOOM;
 use crate::state::browser::{double_click, platform, touch};
 use crate::state::widgets::handle::Request;
-use crate::state::widgets::lazy;
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::browsing;
+use crate::state::widgets::{hand_out, lazy, unconfirmed};
 
 /// How often runs are stored, if they have changed. Encoding a run as a link takes a few milliseconds.
 const STORE_EVERY_MS: u32 = 3_000;
@@ -121,7 +121,11 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent, is_menu_open: bool) -> Option<Requ
         "p" => request(|lab, _| bookmarks::jump(&mut lab.workspace, false)),
         "i" => request(|lab, _| lab.workspace.page.panel = Some(Panel::NODE_STATE)),
         "c" => request(|lab, _| lab.workspace.page.panel = Some(Panel::RESULTS)),
-        "s" => request(|lab, _| lab.teach.share.open(&mut lab.workspace)),
+        "s" => request(|lab, _| {
+            if hand_out::prepare(lab) {
+                lab.teach.share.open(&mut lab.workspace);
+            }
+        }),
         "+" | "=" => request(|lab, side| lab.maps[side].zoom_centre(ZOOM)),
         "-" => request(|lab, side| lab.maps[side].zoom_centre(1.0 / ZOOM)),
         "0" => request(|lab, side| lab.maps[side].fit(&lab.workspace)),
@@ -243,6 +247,7 @@ pub(crate) fn listeners(callback: &Callback<BrowserEvent>, handle: &Handle) -> V
     ];
     listeners.extend(touch::listeners());
     listeners.extend(browsing::listeners(handle));
+    listeners.extend(unconfirmed::listeners(handle));
     listeners.push(menus::listener(handle));
     for query in ["(prefers-color-scheme: dark)", "print"] {
         let Ok(Some(list)) = window().match_media(query) else { continue };

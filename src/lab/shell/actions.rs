@@ -166,12 +166,6 @@ impl Lab {
         self.teach.present.set_preparing(true);
     }
 
-    /// The browser reports whether it has copied this text.
-    pub fn report_copy(&mut self, text: &str, has_copied: bool) {
-        let is_snippet = self.snippet(Side::A).is_some_and(|snippet| snippet == text);
-        self.teach.share.report_copy(&mut self.workspace, is_snippet, has_copied);
-    }
-
     /// Saves the map with its meters. `format` is `svg` or `png`.
     pub fn save_map(&mut self, side: Side, format: &str, draw: DrawMap) {
         let picture = self.map_picture(side, draw);

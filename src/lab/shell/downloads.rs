@@ -24,6 +24,7 @@ pub(super) struct TeachingTools {
     pub(super) open_assignment: fn(&mut Lab, &str, Option<&str>, bool),
     pub(super) return_to_assignment: fn(&mut Lab),
     pub(super) retitle_assignment: fn(&mut Lab),
+    pub(super) update_share_card: fn(&mut Lab),
     pub(super) mark_map: fn(&Lab, Side, &mut MapPicture),
     pub(super) prepare_steps: fn(&mut Lab) -> bool,
     pub(super) draw_step: fn(&Lab, Side, &mut MapPicture),
@@ -51,6 +52,7 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
     },
     return_to_assignment: Lab::return_to_assignment,
     retitle_assignment: |lab| lab.teach.assignments.adopt_title(&mut lab.workspace),
+    update_share_card: |lab| lab.teach.share.update(&lab.workspace),
     mark_map: |lab, side, picture| lab.teach.assignments.mark_map(&lab.workspace, lab.map(side), picture),
     prepare_steps: Lab::prepare_steps,
     draw_step: |lab, side, picture| {

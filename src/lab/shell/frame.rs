@@ -46,7 +46,7 @@ impl Lab {
         self.activity.has_changed
     }
 
-    fn tick_features(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) {
+    pub(super) fn tick_features(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) {
         self.workspace.clock.clock_ms += real_ms;
         self.advance_playhead(real_ms, has_time);
         self.deliver_events();

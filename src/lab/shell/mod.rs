@@ -13,6 +13,7 @@ mod exits;
 mod experiments;
 mod following;
 mod frame;
+mod handing_out;
 mod linked_view;
 mod membership;
 mod navigation;

@@ -12,5 +12,7 @@ texts! {
     STARTED_OVER = "The assignment was reset.";
     DOWNLOADING = "Downloading the rest of the lab…";
     DOWNLOAD_FAILED = "That needs a part of the lab that didn’t download. Your run is unchanged. Check your connection, and try again.";
+    FIELD_IS_INVALID = "Nothing was copied or saved, because the marked field needs a valid number.";
+    EDIT_WAS_REFUSED = "Nothing was copied or saved, because your last edit was refused. Correct it, or try again to leave it out.";
     BROKE_OFF = "This stopped halfway. Try again or reload the page.";
 }

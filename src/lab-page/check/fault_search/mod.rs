@@ -122,7 +122,7 @@ fn result(lab: &Lab, search: &Search, answer: &SearchResult, handle: &Handle) ->
             <p class="buttons">
                 if answer.found.is_some() {
                     { primary("hunt-open", texts::REPLAY, handle.to(To::A).press(|lab, _| lab.replay_failure())) }
-                    { link("hunt-link", texts::COPY_LINK, handle.press(|lab, _| lab.check.fault_search.copy_failure(&lab.workspace.page, &mut lab.workspace.out))) }
+                    { link("hunt-link", texts::COPY_LINK, handle.hand_out(|lab, _| lab.check.fault_search.copy_failure(&lab.workspace.page, &mut lab.workspace.out))) }
                 } else {
                     { harder }
                     { for search.weaker_mode_label().map(|label| press("hunt-weaker", label, handle.press(|lab, side| lab.search_weaker_mode(side)))) }

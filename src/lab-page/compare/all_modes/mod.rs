@@ -28,7 +28,7 @@ fn AllModesPanel(HandleProps { handle }: &HandleProps) -> Html {
     };
     let save = |format: &'static str| {
         let save =
-            handle.press(move |lab, side| lab.compare.all_modes.save(&mut lab.workspace, side, format));
+            handle.hand_out(move |lab, side| lab.compare.all_modes.save(&mut lab.workspace, side, format));
         link(format!("modes-{format}"), texts::save(format.to_uppercase()), save)
     };
     let shows_all = lab.compare.all_modes.shows_all_columns;

@@ -142,7 +142,7 @@ fn runs(handle: &Handle, form: &ParameterSweep, runs: &SweepRuns) -> Html {
             <p class="sweep-progress">
                 if runs.is_running() { <progress max={of.to_string()} value={done.to_string()} aria-label={texts::RUNS_DONE}></progress> }
                 <span class="small" data-control="sweep-status">{ status }</span>
-                if done > 0 && !runs.is_running() { { link("sweep-csv", texts::SAVE_ALL_METRICS, handle.press(|lab, _| lab.compare.sweep.save(&mut lab.workspace.out))) } }
+                if done > 0 && !runs.is_running() { { link("sweep-csv", texts::SAVE_ALL_METRICS, handle.hand_out(|lab, _| lab.compare.sweep.save(&mut lab.workspace.out))) } }
             </p>
             if unplayed > 0 { <p class="small">{ texts::unplayed_steps(units::count(unplayed as u64, "step")) }</p> }
             { for (0..runs.sweep.cells()).filter_map(|cell| stopped_runs(runs, cell)) }

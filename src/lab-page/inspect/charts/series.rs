@@ -36,7 +36,7 @@ pub(crate) fn view(handle: &Handle, lit: &[OpId]) -> Html {
                 { choice("series-reach", texts::TIME_RANGE, &TIME_RANGES, charts.reach(), handle.on(|lab, side, reach| lab.inspect.views[side].charts.choose_reach(reach))) }
             </div>
             <ChartView {figure} {select} />
-            if chart == ChartKind::Latency { { press("series-operations", texts::SAVE_OPERATIONS, handle.press(|lab, side| lab.inspect.views[side].charts.save_operations(&mut lab.workspace.runs[side], &mut lab.workspace.out))) } }
+            if chart == ChartKind::Latency { { press("series-operations", texts::SAVE_OPERATIONS, handle.hand_out(|lab, side| lab.inspect.views[side].charts.save_operations(&mut lab.workspace.runs[side], &mut lab.workspace.out))) } }
         </div>
     }
 }

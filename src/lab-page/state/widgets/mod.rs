@@ -4,6 +4,7 @@ pub(crate) mod buttons;
 pub(crate) mod dom;
 pub(crate) mod fields;
 pub(crate) mod files;
+pub(crate) mod hand_out;
 pub(crate) mod handle;
 pub(crate) mod icons;
 pub(crate) mod lazy;
@@ -16,6 +17,7 @@ pub(crate) mod tables;
 pub(crate) mod terms;
 pub(crate) mod texts;
 pub(crate) mod timeline;
+pub(crate) mod unconfirmed;
 pub(crate) mod value_tile;
 
 /// The `translate` attribute of a measurement. A browser's translator can't keep up with a number, but should translate “stalled”.

@@ -28,7 +28,7 @@ pub(super) fn view(lab: &Lab, challenge: &Challenge, handle: &Handle) -> Html {
                     <a class="primary" data-control="next-activity" {href}>{ format!("{name} →") }</a>
                 }
                 <a class={on_path.is_none().then_some("primary")} data-control="next-level" href={next}>{ label }</a>
-                { press("copy-solution", texts::COPY_SOLUTION, handle.press(|lab, _| lab.teach.assignments.copy_solution(&mut lab.workspace))) }
+                { press("copy-solution", texts::COPY_SOLUTION, handle.hand_out(|lab, _| lab.teach.assignments.copy_solution(&mut lab.workspace))) }
             </p>
             <p class="exports">
                 <a href={site_address(&debrief.scene)}>{ texts::PLAY_THE_SCENE }</a>

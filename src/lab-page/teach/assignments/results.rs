@@ -102,7 +102,7 @@ fn saving(lab: &Lab, book: &Gradebook<'_>, handle: &Handle) -> Html {
         })
     };
     let save = |is_report| {
-        handle.press(move |lab, _| lab.teach.assignments.save_grades(&mut lab.workspace.out, is_report))
+        handle.hand_out(move |lab, _| lab.teach.assignments.save_grades(&mut lab.workspace.out, is_report))
     };
     let [button, steps] = texts::IMPORTS[site as usize];
     let count =

@@ -90,7 +90,7 @@ fn more_rules(lab: &Lab, terms: &Terms, handle: &Handle) -> Html {
             <p class="exports">
                 <label>{ texts::GOALS_NEEDED }<select data-control="task-needed" onchange={set(|terms, count| terms.goals_needed = count as u8)}>{ options(counts, &needed.to_string()) }</select></label>
                 <label>{ texts::SITE_DISTANCE }
-                    { typed(html! { <input type="number" min="0" data-control="task-distance" value={terms.site_distance_km.to_string()} onchange={set(|terms, km| terms.site_distance_km = km as u16)} /> }) }{ "km" }</label>
+                    { typed(html! { <input type="number" min="0" required=true data-control="task-distance" value={terms.site_distance_km.to_string()} onchange={set(|terms, km| terms.site_distance_km = km as u16)} /> }) }{ "km" }</label>
                 <small>{ texts::CLOSER_SITES_FAIL }</small>
             </p>
             <fieldset class="exports"><legend>{ texts::FIXED_NODES }</legend>{ for (0..).zip(nodes).map(fixed) }</fieldset>

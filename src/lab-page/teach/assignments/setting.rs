@@ -47,7 +47,7 @@ pub(super) fn Setting(HandleProps { handle }: &HandleProps) -> Html {
                 }
             </div>
             <div class="task">
-                { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.teach.assignments.link_for_students(lab.page()), handle) }
+                { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.teach.assignments.link_for_students(lab.page()), Lab::copy_link_for_students, handle) }
                 <p class="small">{ texts::LINK_CHANGES }{ " " }{ for local_address_warning(&lab.page().base) }</p>
                 <label>{ texts::INSTRUCTIONS }
                     <textarea rows="2" data-control="task-words" maxlength={WORDS.0.to_string()} value={assignment.terms.words.clone()} oninput={write} />
@@ -115,7 +115,7 @@ fn goal_controls(index: usize, goal: &Goal, terms: &Terms, handle: &Handle) -> H
     html! {
         <p class="exports">
             if let Some((unit, value)) = limit {
-                <label>{ texts::LIMIT }{ typed(html! { <input type="number" min="0" step="any" data-control="goal-limit" value={value.to_string()} onchange={set_limit} /> }) }{ unit }</label>
+                <label>{ texts::LIMIT }{ typed(html! { <input type="number" min="0" step="any" required=true data-control="goal-limit" value={value.to_string()} onchange={set_limit} /> }) }{ unit }</label>
             }
             <select id={(index + 1 == count).then_some("last-goal")} disabled={goal.is_budget()} data-control="goal-trial" aria-label={texts::trial_of_goal(index + 1)} onchange={set(|goal, words| goal.trial = trial_named(words))}>{ trials(terms, goal.trial) }</select>
             if count > 1 { { link("goal-remove", texts::REMOVE_GOAL, handle.press(move |lab, _| change(lab, &remove))) } }

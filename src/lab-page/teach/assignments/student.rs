@@ -1,7 +1,6 @@
 //! The student's view of an assignment: its text, the goals reached so far, and the token to submit.
 
 use netsplit_gradebook::assignment::token::EXPLANATION;
-use netsplit_lab::Effect;
 use netsplit_lab::state::page::job_queue::Batch;
 
 use super::{goals, level, rules, test_run, texts};
@@ -73,7 +72,7 @@ fn submission(lab: &Lab, handle: &Handle) -> Html {
             <textarea rows="3" data-control="explanation" aria-label={texts::EXPLAIN} placeholder={texts::EXPLAIN}
                 maxlength={EXPLANATION.to_string()} value={draft.explanation.clone()} oninput={explain} />
             if let Some(token) = lab.teach.assignments.own_token() {
-                { to_copy("token", texts::YOUR_TOKEN, token, handle) }
+                { to_copy("token", texts::YOUR_TOKEN, token, |lab| lab.teach.assignments.copy_token(&mut lab.workspace), handle) }
             } else if draft.name.trim().is_empty() {
                 <p class="small token-space">{ texts::NAME_FIRST }</p>
             }
@@ -81,11 +80,18 @@ fn submission(lab: &Lab, handle: &Handle) -> Html {
     }
 }
 
-pub(super) fn to_copy(name: &'static str, label: &'static str, text: String, handle: &Handle) -> Html {
+/// Shows a text, with a button that performs `copy`.
+pub(super) fn to_copy(
+    name: &'static str,
+    label: &'static str,
+    text: String,
+    copy: fn(&mut Lab),
+    handle: &Handle,
+) -> Html {
     html! {
         <p class="row">
-            <label>{ label }<input type="text" readonly=true data-control={name} value={text.clone()} /></label>
-            { press(format!("copy-{name}"), texts::COPY, handle.press(move |lab, _| lab.workspace.out.push(Effect::Copy(text.clone())))) }
+            <label>{ label }<input type="text" readonly=true data-control={name} value={text} /></label>
+            { press(format!("copy-{name}"), texts::COPY, handle.hand_out(move |lab, _| copy(lab))) }
         </p>
     }
 }

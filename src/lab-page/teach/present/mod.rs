@@ -16,6 +16,7 @@ use web_sys::HtmlInputElement;
 
 use crate::state::widgets::buttons::{press, toggle};
 use crate::state::widgets::fields::words_field;
+use crate::state::widgets::hand_out;
 use crate::state::widgets::icons::{Icon, button};
 use crate::state::widgets::prelude::*;
 
@@ -33,7 +34,7 @@ pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<f
                 Some(|lab, _| lab.teach.present.close_sharing())
             }
             _ if lab.teach.present.shared().is_some() => None,
-            "s" if presents && !types => Some(|lab, _| lab.teach.present.share_current(&mut lab.workspace)),
+            "s" if presents && !types => Some(share_by_key),
             "PageDown" if presents => Some(|lab, _| lab.advance_slide()),
             "PageUp" if presents => Some(|lab, _| lab.rewind_slide()),
             "b" | "." if presents && !types => {
@@ -73,6 +74,12 @@ pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<f
             _ => None,
         }
     })
+}
+
+fn share_by_key(lab: &mut Lab, _: Side) {
+    if hand_out::prepare(lab) {
+        lab.teach.present.share_current(&mut lab.workspace);
+    }
 }
 
 fn count_hands(lab: &mut Lab, answer: Option<usize>) {
@@ -133,7 +140,7 @@ fn bar(lab: &Lab, handle: &Handle) -> Html {
                 <button type="button" class={classes!("present-next", (!is_last).then_some("primary"))} data-control="present-next" disabled={is_last} aria-disabled={present.is_guarded().then_some("true")}
                     onclick={handle.press(|lab, _| lab.advance_slide())}>{ forward }</button>
                 if !is_student {
-                    { button(Icon::SHARE, texts::SHARE_THIS_SLIDE, "present-share", false, handle.press(|lab, _| lab.teach.present.share_current(&mut lab.workspace))) }
+                    { button(Icon::SHARE, texts::SHARE_THIS_SLIDE, "present-share", false, handle.hand_out(|lab, _| lab.teach.present.share_current(&mut lab.workspace))) }
                     { press("present-blank", texts::BLACK, handle.press(|lab, _| lab.teach.present.toggle_black(&mut lab.workspace))) }
                     { press("present-fullscreen", texts::FULL_SCREEN, handle.press(|lab, _| lab.workspace.out.push(Effect::FullScreen))) }
                 }

@@ -68,7 +68,7 @@ fn action_for(word: &str) -> Option<fn(&mut Lab, Side)> {
         "at-start" => |lab, _| lab.teach.present.set_scene_begun(false),
         "PageDown" => |lab, _| lab.advance_slide(),
         "PageUp" => |lab, _| lab.rewind_slide(),
-        "s" => |lab, _| lab.teach.present.share_current(&mut lab.workspace),
+        "s" => super::share_by_key,
         "F5" => |lab, _| lab.teach.present.restart_entry(&mut lab.workspace, &mut lab.teach.guided),
         "Escape" => |lab, _| lab.teach.present.leave(&mut lab.workspace),
         "b" | "B" | "." => |lab, _| lab.teach.present.toggle_black(&mut lab.workspace),

@@ -6,7 +6,7 @@ use netsplit_lab::teach::share::qr_code::code;
 use web_sys::{HtmlDialogElement, HtmlInputElement};
 
 use super::texts;
-use crate::state::browser::platform;
+use crate::state::widgets::buttons::press;
 use crate::state::widgets::dom::use_drawn;
 use crate::state::widgets::icons::closer;
 use crate::state::widgets::prelude::*;
@@ -39,8 +39,7 @@ pub(super) fn Dialog(Props { handle, link: Link { address, title } }: &Props) ->
                 <p>{ texts::STUDENT_LINK_SAYS }</p>
                 <input type="text" readonly=true data-control="student-link" aria-label={texts::LINK_FOR_STUDENTS} value={address.clone()} onclick={select} />
                 <p class="exports">
-                    // Otherwise the clipboard may still hold the lab's link, which shows the answer.
-                    <CopyButton control="student-copy" label={texts::COPY_LINK} text={address.clone()} copies_when_shown=true />
+                    { copy_button(("student-copy", texts::COPY_LINK), address, |lab| lab.teach.present.copy_shared(&mut lab.workspace.out), handle) }
                     <a href={address.clone()} target="_blank" rel="noopener" data-control="student-open">{ texts::TRY_THE_LINK }</a>
                 </p>
                 <p class="small">{ local_address_warning(address).unwrap_or(about_code) }</p>
@@ -49,33 +48,14 @@ pub(super) fn Dialog(Props { handle, link: Link { address, title } }: &Props) ->
     }
 }
 
-#[derive(Properties, PartialEq)]
-pub(super) struct CopyProps {
-    pub(super) control: &'static str,
-    pub(super) label: &'static str,
-    pub(super) text: String,
-    #[prop_or_default]
-    pub(super) copies_when_shown: bool,
-}
-
-/// Copies a text, and says next to the button whether that worked.
-#[component]
-pub(super) fn CopyButton(CopyProps { control, label, text, copies_when_shown }: &CopyProps) -> Html {
-    let copied = use_state(|| None::<(String, bool)>);
-    let copy = {
-        let (copied, text) = (copied.setter(), text.clone());
-        move || {
-            let (copied, own) = (copied.clone(), text.clone());
-            platform::copy(
-                &text,
-                Callback::from(move |is_copied| copied.set(Some((own.clone(), is_copied)))),
-            );
-        }
-    };
-    let first_copy = copies_when_shown.then(|| copy.clone());
-    use_effect_with((), move |()| first_copy.map_or((), |copy| copy()));
-    let onclick = move |_| copy();
-    let result = copied.as_ref().filter(|(copied, _)| copied == text);
-    let says = result.map(|(_, is_copied)| if *is_copied { texts::COPIED } else { texts::NOT_COPIED });
-    html! { <><button type="button" data-control={*control} {onclick}>{ *label }</button><span class="copied" role="status">{ says }</span></> }
+/// A button that performs `copy`, and says next to it whether `address` is on the clipboard. A dialog would cover a notice.
+pub(super) fn copy_button(
+    (control, label): (&'static str, &'static str),
+    address: &str,
+    copy: fn(&mut Lab),
+    handle: &Handle,
+) -> Html {
+    let result = handle.read().teach.present.copy_result(address);
+    let says = result.map(|is_copied| if is_copied { texts::COPIED } else { texts::NOT_COPIED });
+    html! { <>{ press(control, label, handle.hand_out(move |lab, _| copy(lab))) }<span class="copied" role="status">{ says }</span></> }
 }

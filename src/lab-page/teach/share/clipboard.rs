@@ -15,15 +15,19 @@ use super::picture::svg;
 use crate::state::browser::platform::{blob, painted, png};
 use crate::state::widgets::prelude::*;
 
-/// Call it directly from the click, because Safari refuses to copy at any later time.
-pub(super) fn copy_picture(handle: &Handle) {
-    let Some(address) = handle.read().teach.share.card().map(|card| card.address.clone()) else { return };
-    let picture = Rc::new(handle.look(|lab, side| lab.shared_picture(side, svg)));
+pub(super) fn copy_picture(handle: &Handle) -> Callback<MouseEvent> {
+    let reporter = handle.clone();
+    handle.hand_out(move |lab, side| write(lab, side, reporter.clone()))
+}
+
+/// It must run during the click, because Safari refuses to copy at any later time.
+fn write(lab: &mut Lab, side: Side, handle: Handle) {
+    let Some(address) = lab.teach.share.card().map(|card| card.address.clone()) else { return };
+    let picture = Rc::new(lab.shared_picture(side, svg));
     let clipboard = window().navigator().clipboard();
     let written = item(picture, &address).map(|item| clipboard.write(&Array::of1(&item)));
     // Without `ClipboardItem`, this is the only chance to copy the link.
     let link = written.is_none().then(|| clipboard.write_text(&address));
-    let handle = handle.clone();
     spawn_local(async move {
         let has_both = match written {
             Some(written) => written.await.is_ok(),

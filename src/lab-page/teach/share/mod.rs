@@ -9,12 +9,12 @@ pub(crate) mod texts;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::{document, window};
 use netsplit_experiments::history_check;
+use netsplit_lab::Route;
 use netsplit_lab::state::page::route::Embedded;
 use netsplit_lab::state::workspace::locks::title;
 use netsplit_lab::teach::share::embed::{Host, caption, whole_page};
 use netsplit_lab::teach::share::qr_code::Code;
 use netsplit_lab::teach::share::{self, Card, local_address_warning};
-use netsplit_lab::{Effect, Route};
 use netsplit_scenario::metrics::Series;
 use netsplit_scenario::model::{Lock, Locks, limits};
 use wasm_bindgen::JsCast;
@@ -50,11 +50,11 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
                 if !card.address.is_empty() {
                     <div class="row">
                         <input ref={field} type="text" readonly=true data-control="link" aria-label={texts::LINK} value={card.address.clone()} />
-                        { press("copy-link", texts::COPY, copy(handle, &card.address)) }
+                        { press("copy-link", texts::COPY, handle.hand_out(|lab, _| lab.teach.share.copy_link(&mut lab.workspace))) }
                     </div>
-                    <p>{ press("copy-picture", texts::COPY_PICTURE_AND_LINK, handle.listen(|handle, _| clipboard::copy_picture(handle))) }
+                    <p>{ press("copy-picture", texts::COPY_PICTURE_AND_LINK, clipboard::copy_picture(handle)) }
                         if lab.page().has_tools() && lab.assignment().is_none() {
-                            { " " }{ press("send-question", texts::SEND_AS_QUESTION, handle.press(|lab, _| lab.teach.share.send_as_question(&mut lab.workspace, &lab.teach.present))) }
+                            { " " }{ press("send-question", texts::SEND_AS_QUESTION, handle.hand_out(|lab, _| lab.teach.share.send_as_question(&mut lab.workspace, &lab.teach.present))) }
                         }
                     </p>
                     if let Some(address) = &card.question {
@@ -72,7 +72,7 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
                             { squares(code) }
                             <div>
                                 <p class="small">{ code.words.clone() }</p>
-                                { press("show-code", texts::SHOW_FULL_SCREEN, handle.press(|lab, _| lab.teach.share.show_code(true))) }
+                                { press("show-code", texts::SHOW_FULL_SCREEN, handle.hand_out(|lab, _| lab.teach.share.show_code(true))) }
                             </div>
                         </div>
                     },
@@ -99,7 +99,7 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
             }
             { downloads(handle) }
             if lab.page().has_tools() && !lab.teach.present.is_on() {
-                <p class="exports">{ press("share-slide", texts::ADD_AS_SLIDE, handle.press(add_as_slide)) }</p>
+                <p class="exports">{ press("share-slide", texts::ADD_AS_SLIDE, handle.hand_out(add_as_slide)) }</p>
             }
             if card.showing { <FullScreenCode handle={handle.clone()} /> }
         </section>
@@ -110,11 +110,6 @@ fn add_as_slide(lab: &mut Lab, _: Side) {
     lab.teach.share.close();
     lab.teach.present.set_preparing(true);
     lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided);
-}
-
-fn copy(handle: &Handle, text: &str) -> Callback<MouseEvent> {
-    let text = text.to_owned();
-    handle.press(move |lab, _| lab.workspace.out.push(Effect::Copy(text.clone())))
 }
 
 fn embed(lab: &Lab, card: &Card, snippet: &str, handle: &Handle) -> Html {
@@ -151,7 +146,7 @@ fn embed(lab: &Lab, card: &Card, snippet: &str, handle: &Handle) -> Html {
             }
             <p class="small">{ host.instructions() }</p>
             { field("embed", texts::EMBED_HTML, snippet.to_owned()) }
-            { press("copy-embed", texts::COPY_HTML, copy(handle, snippet)) }
+            { press("copy-embed", texts::COPY_HTML, handle.hand_out(Lab::copy_snippet)) }
             if let Some(file) = host.file() { { field("embed-file", texts::EMBED_FILE, file) } }
             <p class="small">{ texts::SLIDE_PROGRAMS }</p>
         </details>
@@ -170,13 +165,14 @@ pub(crate) fn squares(code: &Code) -> Html {
 }
 
 fn downloads(handle: &Handle) -> Html {
-    let save_map = |form: &'static str| handle.press(move |lab, side| lab.save_map(side, form, picture::svg));
-    let diagram = |form: &'static str| handle.press(move |lab, side| lab.save_diagram(side, form));
+    let save_map =
+        |form: &'static str| handle.hand_out(move |lab, side| lab.save_map(side, form, picture::svg));
+    let diagram = |form: &'static str| handle.hand_out(move |lab, side| lab.save_diagram(side, form));
     let chosen = handle.listen(|handle, file| {
         read(handle, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text));
     });
     let export = |form: &'static str| {
-        handle.press(move |lab, side| {
+        handle.hand_out(move |lab, side| {
             share::files::export(&lab.workspace.runs[side], form, &mut lab.workspace.out);
         })
     };
@@ -189,17 +185,17 @@ fn downloads(handle: &Handle) -> Html {
                 { press("save-stage-png", texts::MAP_PNG, save_map("png")) }
                 { press("save-spacetime-svg", texts::SPACE_TIME_SVG, diagram("svg")) }
                 { press("save-spacetime-png", texts::SPACE_TIME_PNG, diagram("png")) }
-                { press("handout", texts::HANDOUT, handle.press(|lab, side| lab.save_handout(side, picture::svg, texts::MARKS))) }
+                { press("handout", texts::HANDOUT, handle.hand_out(|lab, side| lab.save_handout(side, picture::svg, texts::MARKS))) }
             </p>
             <p class="small">{ texts::SCENARIO_SAYS }</p>
             <p class="exports">
-                { press("save-scenario", texts::SAVE_SCENARIO, handle.press(|lab, side| share::files::save_scenario(&lab.workspace.runs[side], &mut lab.workspace.out))) }
+                { press("save-scenario", texts::SAVE_SCENARIO, handle.hand_out(|lab, side| share::files::save_scenario(&lab.workspace.runs[side], &mut lab.workspace.out))) }
                 { file("scenario-file", Some(".toml,.txt,text/plain"), texts::OPEN_SCENARIO, chosen) }
             </p>
             <p class="small">{ texts::RUN_SAYS }</p>
             <p class="exports">
                 { press("save-run", texts::RUN_AS_JSON, export(history_check::RUN)) }
-                { press("save-figures", texts::METRICS_AS_CSV, handle.press(|lab, side| share::files::save_csv(&mut lab.workspace.runs[side], "figures", Series::Metrics, &mut lab.workspace.out))) }
+                { press("save-figures", texts::METRICS_AS_CSV, handle.hand_out(|lab, side| share::files::save_csv(&mut lab.workspace.runs[side], "figures", Series::Metrics, &mut lab.workspace.out))) }
                 { for history_check::export_formats().into_iter().map(|(name, title)| press(format!("export-{name}"), title, export(name))) }
             </p>
         </details>

@@ -1,5 +1,6 @@
 //! The share card without a browser.
 
+use netsplit_lab::Effect;
 use netsplit_lab::compare::side_by_side;
 use netsplit_scenario::format::text;
 use netsplit_scenario::link;

@@ -66,6 +66,10 @@ pub struct Outbox {
     last_number: usize,
     edits: Vec<Edit>,
     has_offered_undo: bool,
+    /// The number of the last notice before the latest entry in a field.
+    before_entry: usize,
+    /// The number of the notice that refused that entry.
+    entry_refusal: Option<usize>,
 }
 
 impl Outbox {
@@ -159,6 +163,22 @@ impl Outbox {
 
     pub(crate) fn offers_undo(&self) -> bool {
         self.notices.iter().any(|notice| notice.offer == Some(Offer::Undo))
+    }
+
+    /// The user has confirmed a field's text, which the next action enters.
+    pub fn begin_entry(&mut self) {
+        self.before_entry = self.last_number;
+    }
+
+    pub fn end_entry(&mut self) {
+        let is_refusal = |notice: &&Notice| notice.number > self.before_entry && notice.tone == Tone::Bad;
+        self.entry_refusal = self.notices.iter().rfind(is_refusal).map(|notice| notice.number);
+    }
+
+    /// Whether a notice still says why the latest entry was refused. It is true only once for each entry.
+    pub(crate) fn take_entry_refusal(&mut self) -> bool {
+        let number = self.entry_refusal.take();
+        self.notices.iter().any(|notice| Some(notice.number) == number)
     }
 
     /// Shows the first problem, and the number of the others.

@@ -55,6 +55,8 @@ pub struct Assignments {
     stored_draft: String,
     /// The run that was last sent for grading.
     sent: Option<Version>,
+    /// The link of that run from its start, for the token. It doesn't wait for the grade, so Copy works right after an edit.
+    own_link: Option<String>,
     has_ignored_faults: bool,
     shown_test: Option<Box<ShownTest>>,
     puzzle_openings: u32,
@@ -222,7 +224,7 @@ impl Assignments {
     /// Discards all marks, and grades everything again.
     pub(crate) fn regrade(&mut self, workspace: &mut Workspace) {
         let out = &mut workspace.out;
-        self.sent = None;
+        (self.sent, self.own_link) = (None, None);
         self.submit(out, Batch::Guesses, 0, Vec::new());
         match &workspace.page.restrictions.puzzle_run {
             Some(link) => self.grade_own(out, link),

@@ -1,7 +1,8 @@
 //! The student's side: the run that is checked against the goals, and the token to submit.
 
+use netsplit_gradebook::assignment::link_of;
 use netsplit_gradebook::assignment::token::Token;
-use netsplit_scenario::link::{percent_decoded, percent_encoded};
+use netsplit_scenario::link::{decode_variant, percent_decoded, percent_encoded};
 
 use super::{Assignments, Origin, test_run, texts};
 use crate::state::page::effect::Effect;
@@ -49,11 +50,15 @@ impl Assignments {
         }
     }
 
-    /// The token for the user's last graded run, solved or not. `None` until the student has entered a name.
+    /// The token for the open run, solved or not. `None` until the student has entered a name.
     pub fn own_token(&self) -> Option<String> {
-        let own = self.batch(Batch::Own).marks.first().filter(|_| !self.draft.name.trim().is_empty())?;
-        let token = Token::new(&self.draft.name, &own.link).for_assignment(&self.assignment);
+        let link = self.own_link.as_ref().filter(|_| !self.draft.name.trim().is_empty())?;
+        let token = Token::new(&self.draft.name, link).for_assignment(&self.assignment);
         Some(token.explained(&self.draft.explanation).to_string())
+    }
+
+    pub fn copy_token(&self, workspace: &mut Workspace) {
+        workspace.out.extend(self.own_token().map(Effect::Copy));
     }
 
     /// The link of the run on the map, or in the puzzle's diagram.
@@ -100,6 +105,9 @@ impl Assignments {
     }
 
     pub(super) fn grade_own(&mut self, out: &mut Outbox, link: &str) {
+        // A level has no token.
+        let run = self.challenge.is_none().then(|| decode_variant(link, &self.assignment.start));
+        self.own_link = run.and_then(Result::ok).map(link_of);
         let unmeasured = self.challenge.as_ref().filter(|challenge| challenge.ours.is_none());
         let mut tokens = vec![Token::new("", link)];
         tokens.extend(unmeasured.map(|challenge| Token::new("", &challenge.solution_link())));

@@ -59,6 +59,8 @@ pub struct Present {
     draft: Option<Draft>,
     /// The link that the sharing dialog shows.
     shared: Option<sharing::Link>,
+    /// The link that was last sent to the clipboard, and whether the browser took it.
+    copied: Option<(String, Option<bool>)>,
     on: bool,
     audience: Audience,
     at: Option<usize>,

@@ -15,7 +15,7 @@ use netsplit_sim::time::Time;
 use crate::state::page::Page;
 use crate::state::page::downloads::Needs;
 use crate::state::page::effect::Effect;
-use crate::state::page::outbox::Tone;
+use crate::state::page::outbox::{Outbox, Tone};
 use crate::state::page::route::Route;
 use crate::state::page::suffix::Suffix;
 use crate::state::run::Run;
@@ -90,6 +90,11 @@ impl Card {
         card
     }
 
+    fn of_open_run(workspace: &Workspace) -> Self {
+        let run = &workspace.runs[Side::A];
+        Self::new(&workspace.page, workspace.own_route(), run, run.locks().clone())
+    }
+
     fn with_locks(page: &Page, run: &Run, locks: Locks) -> Self {
         let route =
             run.session.link_with(locks.clone()).map(Route::Run).map_err(|problem| problem.to_string());
@@ -138,6 +143,8 @@ pub struct Share {
 struct Source {
     edit_revision: u64,
     view: Suffix,
+    assignment: Option<String>,
+    is_rebuilding: bool,
     /// `None` while the run plays, so that the link stays still enough to be copied.
     paused_at: Option<Time>,
 }
@@ -147,6 +154,8 @@ impl Source {
         Self {
             edit_revision: workspace.runs.edit_revision(),
             view: workspace.page.view.clone(),
+            assignment: workspace.page.assignment().map(str::to_owned),
+            is_rebuilding: workspace.clock.rebuilding,
             paused_at: (!workspace.clock.playing).then(|| workspace.runs[Side::A].session.now()),
         }
     }
@@ -160,13 +169,14 @@ impl Share {
     /// Opens the card, and copies the link.
     pub fn open(&mut self, workspace: &mut Workspace) {
         workspace.clock.playing = false;
-        let run = &workspace.runs[Side::A];
-        let card = Card::new(&workspace.page, workspace.own_route(), run, run.locks().clone());
-        if !card.address.is_empty() {
-            workspace.out.push(Effect::Copy(card.address.clone()));
-        }
-        self.card = Some(card);
+        self.card = Some(Card::of_open_run(workspace));
         self.source = Some(Source::of(workspace));
+        self.copy_link(workspace);
+    }
+
+    pub fn copy_link(&self, workspace: &mut Workspace) {
+        let card = self.card.as_ref().filter(|card| !card.address.is_empty());
+        workspace.out.extend(card.map(|card| Effect::Copy(card.address.clone())));
     }
 
     /// Copies the link for students, which hides the result until they reveal it.
@@ -196,18 +206,21 @@ impl Share {
         if workspace.clock.rebuilding {
             return;
         }
-        let run = &workspace.runs[Side::A];
-        let new_card = || Card::new(&workspace.page, workspace.own_route(), run, run.locks().clone());
         if std::mem::take(&mut self.awaits_replay) {
-            self.card = Some(new_card());
+            self.card = Some(Card::of_open_run(workspace));
         }
+        self.update(workspace);
+    }
+
+    /// Makes an open card's link again if the run has changed, even while the run is being replayed.
+    pub(crate) fn update(&mut self, workspace: &Workspace) {
         let Some(old) = &mut self.card else { return };
         let source = Some(Source::of(workspace));
         if source == self.source {
             return;
         }
         self.source = source;
-        let mut card = new_card();
+        let (mut card, run) = (Card::of_open_run(workspace), &workspace.runs[Side::A]);
         if card.run.is_some() && !old.locks.is_subset(run.locks()) {
             card = Card::with_locks(&workspace.page, run, &old.locks | run.locks());
         }
@@ -238,6 +251,14 @@ impl Share {
             return workspace.out.notify(Tone::Plain, if has_copied { texts::COPIED } else { said });
         }
         workspace.out.announce(said);
+    }
+
+    /// Withdraws the report of an earlier copy, which would seem to be about the next one.
+    pub(crate) fn forget_copy(&mut self, out: &mut Outbox) {
+        out.dismiss(&|notice| notice.text == texts::COPIED);
+        if let Some(card) = self.card.as_mut().filter(|card| !card.address.is_empty()) {
+            card.said = texts::SHARES_THIS_RUN;
+        }
     }
 
     pub fn report_picture(&mut self, workspace: &mut Workspace, copied: Copied) {

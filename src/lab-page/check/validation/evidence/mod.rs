@@ -32,7 +32,7 @@ pub(crate) fn EvidenceView(HandleProps { handle }: &HandleProps) -> Html {
                 }
                 <label class="check"><input type="checkbox" data-control="evidence-full" checked={evidence.is_full()} onchange={full} />
                     { texts::MORE_TRIALS }</label>
-                if count > 0 { { link("evidence-csv", texts::SAVE_AS_CSV, handle.press(|lab, _| lab.check.evidence.save(&mut lab.workspace.out))) } }
+                if count > 0 { { link("evidence-csv", texts::SAVE_AS_CSV, handle.hand_out(|lab, _| lab.check.evidence.save(&mut lab.workspace.out))) } }
             </p>
             <p role="status" class="small">
                 if count == 0 { { texts::NOT_MEASURED } } else { { texts::measured(count, agree) } }

@@ -79,7 +79,7 @@ fn row(
                 Field::Number { value, least, most, step, reach, unit } => {
                     // Hide floating-point rounding errors.
                     let text = plain((value * 1e6).round() / 1e6);
-                    let confirm = confirm(text.clone(), (*least, *most), &entered);
+                    let confirm = confirm((*least, *most), &entered);
                     let dragged = entered.reform(|event: InputEvent| {
                         (Entry::Number(event.target_unchecked_into::<HtmlInputElement>().value_as_number()), false)
                     });
@@ -89,7 +89,7 @@ fn row(
                                 { typed(html! {
                                     <input type="number" {id} data-control={data} aria-describedby={help_id.clone()}
                                         min={plain(*least)} max={plain(*most)} step="any" value={text.clone()} onchange={confirm.clone()}
-                                        data-step={plain(*step)} />
+                                        data-step={plain(*step)} required=true data-clamps="" />
                                 }) }
                                 if !unit.is_empty() { <span class="unit">{ *unit }</span> }
                             </span>
@@ -112,18 +112,13 @@ fn row(
 }
 
 /// Clamps an entered number to the allowed range.
-fn confirm(shown: String, (least, most): (f64, f64), entered: &Callback<(Entry, bool)>) -> Callback<Event> {
+fn confirm((least, most): (f64, f64), entered: &Callback<(Entry, bool)>) -> Callback<Event> {
     let entered = entered.clone();
     Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        let number = field.value_as_number();
-        if number.is_nan() {
-            field.set_value(&shown);
-        } else {
-            let number = number.clamp(least, most);
-            field.set_value(&plain(number));
-            entered.emit((Entry::Number(number), true));
-        }
+        let number = field.value_as_number().clamp(least, most);
+        field.set_value(&plain(number));
+        entered.emit((Entry::Number(number), true));
     })
 }
 

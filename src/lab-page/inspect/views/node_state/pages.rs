@@ -26,7 +26,7 @@ pub(super) fn buttons(
             <span class="data-pages" role="group" aria-label={label}>
                 { turn(from.saturating_sub(size), "data-previous", texts::PREVIOUS_PAGE, "‹", from == 0) }
                 <label>{ texts::FROM }{ typed(html! {
-                    <input type="number" data-control="data-from" min="1" max={listed.to_string()} value={(from + 1).to_string()} onchange={go} />
+                    <input type="number" data-control="data-from" data-clamps="" min="1" max={listed.to_string()} value={(from + 1).to_string()} onchange={go} />
                 }) }{ texts::of_rows(listed) }</label>
                 { turn(from + size, "data-next", texts::NEXT_PAGE, "›", from + size >= listed) }
             </span>

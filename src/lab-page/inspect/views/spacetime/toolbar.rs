@@ -58,7 +58,7 @@ pub(super) fn toolbar(lab: &Lab, handle: &Handle, violation: Option<&str>) -> Ht
     let chosen = state.followed().map_or(EVERYTHING.to_owned(), |followed| followed.id());
     let everything = [(EVERYTHING.to_owned(), texts::EVERYTHING.to_owned())];
     let option = |(id, text): (String, String)| html! { <option key={id.clone()} selected={id == chosen} value={id.clone()}>{ text }</option> };
-    let save = |format: &'static str| handle.press(move |lab, side| lab.save_diagram(side, format));
+    let save = |format: &'static str| handle.hand_out(move |lab, side| lab.save_diagram(side, format));
     html! {
         <div class="st-bar">
             <label class="st-follow">{ texts::FOLLOW }

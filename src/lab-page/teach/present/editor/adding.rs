@@ -58,7 +58,7 @@ pub(super) fn Adding(HandleProps { handle }: &HandleProps) -> Html {
     html! {
         <>
             <p class="exports">
-                <button type="button" class={is_empty.then_some("primary")} data-control="present-add" disabled={is_full} onclick={handle.press(|lab, _| lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided))}>{ texts::ADD_THIS_RUN }</button>
+                <button type="button" class={is_empty.then_some("primary")} data-control="present-add" disabled={is_full} onclick={handle.hand_out(|lab, _| lab.teach.present.add_open_run(&mut lab.workspace, &lab.teach.guided))}>{ texts::ADD_THIS_RUN }</button>
                 if !is_full { { press("present-draft", texts::SET_UP_A_RUN, handle.press(|lab, _| lab.teach.present.begin_draft(&mut lab.workspace, &mut lab.teach.guided, None))) } }
             </p>
             <form class="row" onsubmit={add(&chosen)}>

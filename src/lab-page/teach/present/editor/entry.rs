@@ -26,7 +26,7 @@ pub(super) fn row(present: &Present, index: usize, entry: &Slide, handle: &Handl
                         { if entry.kind() == Kind::Runs { texts::EDIT_SLIDE } else { texts::EDIT_ANSWERS } }{ icon(Icon::EXPAND) }
                     </button>
                 }
-                <button type="button" data-control="entry-share" aria-label={texts::share_slide(place)} onclick={handle.press(move |lab, _| lab.teach.present.share_entry(&lab.workspace, index))}>{ texts::SHARE }</button>
+                <button type="button" data-control="entry-share" aria-label={texts::share_slide(place)} onclick={handle.hand_out(move |lab, _| lab.teach.present.share_entry(&mut lab.workspace, index))}>{ texts::SHARE }</button>
                 { sign("↑".into(), texts::move_up(place), "entry-up", index == 0, handle.press(move |lab, _| lab.teach.present.swap(&mut lab.workspace.out, index.saturating_sub(1)))) }
                 { sign("↓".into(), texts::move_down(place), "entry-down", place == present.list().len(), handle.press(move |lab, _| lab.teach.present.swap(&mut lab.workspace.out, index))) }
                 <a href={address} data-control="entry-open" aria-label={texts::open_run(place)}>{ texts::OPEN }</a>

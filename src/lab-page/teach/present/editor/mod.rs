@@ -4,15 +4,13 @@ mod adding;
 mod entry;
 mod timing;
 
-use netsplit_lab::Route;
 use netsplit_lab::state::page::downloads::Needs;
-use netsplit_lab::state::page::route::Audience;
 use netsplit_lab::state::page::site_address;
-use netsplit_lab::teach::present::{Draft, list};
+use netsplit_lab::teach::present::Draft;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
-use super::sharing::CopyButton;
+use super::sharing::copy_button;
 use super::texts;
 use crate::state::widgets::buttons::press;
 use crate::state::widgets::dom::use_drawn;
@@ -51,7 +49,7 @@ fn DraftBar(DraftProps { handle, draft }: &DraftProps) -> Html {
     html! {
         <section class="draft-bar" ref={bar} tabindex="-1" aria-label={title.clone()}>
             <p><b>{ title }</b>{ " " }{ says }</p>
-            <button type="button" class="primary" data-control="draft-save" onclick={handle.press(|lab, _| lab.teach.present.save_draft(&mut lab.workspace, &lab.teach.guided))}>{ save }</button>
+            <button type="button" class="primary" data-control="draft-save" onclick={handle.hand_out(|lab, _| lab.teach.present.save_draft(&mut lab.workspace, &lab.teach.guided))}>{ save }</button>
             { press("draft-cancel", texts::CANCEL, handle.press(|lab, _| lab.teach.present.cancel_draft())) }
         </section>
     }
@@ -71,7 +69,7 @@ fn Preparation(HandleProps { handle }: &HandleProps) -> Html {
             let _ = field.unchecked_into::<HtmlElement>().focus();
         }
     });
-    let address = lab.page().address(&Route::Present(list::write(list), 0, Audience::Class));
+    let address = lab.teach.present.list_address(lab.page());
     html! {
         <section class="share present-panel" ref={panel} role="dialog" tabindex="-1" aria-label={texts::PRESENT}>
             <div class="share-head">
@@ -84,7 +82,7 @@ fn Preparation(HandleProps { handle }: &HandleProps) -> Html {
                 if let Some(at) = lab.teach.present.left_at() {
                     { press("present-resume", texts::resume_at(at + 1), handle.press(|lab, _| lab.with_slides(|lab| lab.teach.present.resume_list(&mut lab.workspace, &mut lab.teach.guided)))) }
                 }
-                if !list.is_empty() { { press("present-share-list", texts::SHARE_LIST, handle.press(|lab, _| lab.teach.present.share_list(&lab.workspace))) } }
+                if !list.is_empty() { { press("present-share-list", texts::SHARE_LIST, handle.hand_out(|lab, _| lab.teach.present.share_list(&mut lab.workspace))) } }
             </p>
             <p class="small">{ texts::PRESENT_SAYS }</p>
             <h3>{ if is_linked { texts::LINKED_LIST } else { texts::THE_LIST } }</h3>
@@ -107,7 +105,7 @@ fn Preparation(HandleProps { handle }: &HandleProps) -> Html {
                 if !list.is_empty() {
                     if !is_linked && lab.teach.present.is_saved() { <p class="small">{ texts::LIST_SAYS }</p> }
                     <p class="exports">
-                        <CopyButton control="present-copy" label={texts::COPY_LIST} text={address.clone()} />
+                        { copy_button(("present-copy", texts::COPY_LIST), &address, |lab| lab.teach.present.copy_list(&mut lab.workspace), handle) }
                         <a href={address} data-control="present-link">{ texts::LIST_LINK }</a>
                     </p>
                 }

@@ -64,7 +64,7 @@ fn moment(handle: &Handle, index: usize, timing: &Timing, stop: Option<usize>, a
         if stop.is_some() { ["stop-slider", "stop-time"] } else { ["start-slider", "start-time"] };
     let time = move |event: &Event| {
         let ms = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
-        if ms.is_nan() { at } else { Time((ms * 1e6).round() as u64).min(limits::TIME) }
+        Time((ms * 1e6).round() as u64).min(limits::TIME)
     };
     let onchange = handle
         .on(move |lab, _, at| {
@@ -86,7 +86,7 @@ fn moment(handle: &Handle, index: usize, timing: &Timing, stop: Option<usize>, a
                     value={ms(at)} {oninput} onchange={onchange.clone()} />
             }) }
             <span class="moment-time">
-                { typed(html! { <input type="number" data-control={field} aria-label={texts::time_in_ms(label)} min="0" step="any" value={ms(at)} {onchange} /> }) }
+                { typed(html! { <input type="number" data-control={field} aria-label={texts::time_in_ms(label)} min="0" step="any" required=true value={ms(at)} {onchange} /> }) }
                 { texts::MS }
             </span>
         </>

@@ -481,7 +481,7 @@ fn a_link_opens_on_its_slide_and_leaving_offers_the_list_without_storing_it() {
 #[test]
 fn a_shared_slide_opens_at_its_question_with_the_results_hidden() {
     let mut listed = prepared();
-    listed.teach.present.share_entry(&listed.workspace, 0);
+    listed.teach.present.share_entry(&mut listed.workspace, 0);
     let mut unlisted = page("");
     say(&mut unlisted, |lab| {
         lab.teach.present.start(&mut lab.workspace);
