@@ -56,7 +56,7 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent, is_menu_open: bool) -> Option<Requ
             .is_some_and(|on| on.matches("[type=number], [readonly], [data-settled=true]").unwrap_or(false));
         return command.filter(|_| is_settled);
     }
-    if command.is_some() || lab.page().help {
+    if command.is_some() || lab.page().help || lab.teach.assignments.asks_for_cluster() {
         return command;
     }
     let target = on.as_ref().and_then(|on| platform::target_of(&on.id()));
@@ -123,7 +123,7 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent, is_menu_open: bool) -> Option<Requ
         "c" => request(|lab, _| lab.workspace.page.panel = Some(Panel::RESULTS)),
         "s" => request(|lab, _| {
             if hand_out::prepare(lab) {
-                lab.teach.share.open(&mut lab.workspace);
+                lab.share();
             }
         }),
         "+" | "=" => request(|lab, side| lab.maps[side].zoom_centre(ZOOM)),

@@ -32,7 +32,7 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
                 if lab.page().has_tools() && lab.assignment().is_none() {
                     <label class="examples">{ texts::EXAMPLES }{ icon(Icon::EXPAND) }{ example_menu(lab, handle) }</label>
                 }
-                <button type="button" class="share-button" data-control="share" hidden={route.is_task_page()} title={texts::SHARE} aria-label={texts::SHARE} onclick={handle.hand_out(|lab, _| lab.teach.share.open(&mut lab.workspace))}>
+                <button type="button" class="share-button" data-control="share" hidden={route.is_task_page()} title={texts::SHARE} aria-label={texts::SHARE} onclick={handle.hand_out(|lab, _| lab.share())}>
                     { icon(Icon::SHARE) }<span>{ texts::SHARE }</span>
                 </button>
                 // The browser closes it on Escape or a click elsewhere. Its list of changed runs is part of the tools.

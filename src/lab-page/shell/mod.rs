@@ -220,6 +220,7 @@ impl Shell {
                 if lab.teach.present.is_on() || lab.teach.present.is_preparing() { { lazy::show(|tools| tools.present, &page) } }
                 if route.is_page() { { notices() } }
                 if shares { { lazy::show(|tools| tools.share, &page) } }
+                if lab.teach.assignments.asks_for_cluster() { { lazy::show(|tools| tools.cluster_choice, &page) } }
                 if route.is_evidence() { { lazy::show(|tools| tools.evidence, handle) } }
                 if route.is_history() { { lazy::show(|tools| tools.history, handle) } }
                 if route.is_task_page() { { lazy::show(|tools| tools.task_page, &page) } }

@@ -33,6 +33,7 @@ pub(crate) static TOOLS: Tools = Tools {
     presentation: view::<views::PresentationView>,
     assignment: |handle| assignments::show(|views| views.card, handle),
     task_page: |handle| assignments::show(|views| views.task_page, handle),
+    cluster_choice: |handle| assignments::show(|views| views.cluster_choice, handle),
     exit: exit::button,
     unfinished_offer: unfinished::offer_bar,
     changed_runs: unfinished::changed_runs,

@@ -4,6 +4,7 @@ use super::{Lab, texts};
 use crate::state::page::effect::Effect;
 use crate::state::page::outbox::Tone;
 use crate::state::run::side::Side;
+use crate::teach::assignments::cluster_choice::Cluster;
 
 impl Lab {
     /// Updates everything that would follow the last edit only in the next frame. If that edit isn't in the lab, it says so and
@@ -31,8 +32,38 @@ impl Lab {
         true
     }
 
+    /// Performs an action that may hand out the assignment that is being set up. If the map differs from the starting cluster,
+    /// the action waits for [`Self::choose_cluster`].
+    pub fn with_chosen_cluster(&mut self, action: impl FnOnce(&mut Self) + 'static) {
+        if self.teaching_tools.is_some_and(|tools| (tools.ask_for_cluster)(self)) {
+            self.awaits_cluster = Some(Box::new(action));
+        } else {
+            action(self);
+        }
+    }
+
+    pub fn choose_cluster(&mut self, cluster: Cluster) {
+        let is_chosen = self.teach.assignments.choose_cluster(&mut self.workspace, cluster);
+        if let Some(action) = self.awaits_cluster.take().filter(|_| is_chosen) {
+            self.deliver_events();
+            self.teach.share.update(&self.workspace);
+            action(self);
+        }
+    }
+
+    /// Opens the Share card, and copies its link.
+    pub fn share(&mut self) {
+        self.with_chosen_cluster(|lab| lab.teach.share.open(&mut lab.workspace));
+    }
+
+    pub fn copy_shared_link(&mut self) {
+        self.with_chosen_cluster(|lab| lab.teach.share.copy_link(&mut lab.workspace));
+    }
+
     pub fn copy_link_for_students(&mut self) {
-        self.workspace.out.push(Effect::Copy(self.teach.assignments.link_for_students(self.page())));
+        self.with_chosen_cluster(|lab| {
+            lab.workspace.out.push(Effect::Copy(lab.teach.assignments.link_for_students(lab.page())));
+        });
     }
 
     pub fn copy_snippet(&mut self, side: Side) {

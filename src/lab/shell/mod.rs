@@ -67,6 +67,8 @@ pub struct Lab {
     pub teach: Teach,
     teaching_tools: Option<&'static TeachingTools>,
     awaits_scripting: Option<Deferred>,
+    /// The action that hands out the assignment once the lecturer has chosen its cluster.
+    awaits_cluster: Option<Deferred>,
     activity: Activity,
     preview: Option<Box<preview::Preview>>,
 }
@@ -167,6 +169,7 @@ impl Lab {
             teach: Teach::new(preferences.cores),
             teaching_tools,
             awaits_scripting: None,
+            awaits_cluster: None,
             activity: Activity::default(),
             preview: None,
         };

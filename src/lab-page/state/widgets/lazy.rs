@@ -26,6 +26,7 @@ pub(crate) struct Tools {
     pub(crate) presentation: View,
     pub(crate) assignment: View,
     pub(crate) task_page: View,
+    pub(crate) cluster_choice: View,
     /// The header's way out of a mode.
     pub(crate) exit: View,
     pub(crate) unfinished_offer: View,

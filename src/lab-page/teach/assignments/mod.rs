@@ -1,5 +1,6 @@
 //! Assignments: the student's card, a level's card, the lecturer's two panels, and the page of a puzzle or an exercise.
 
+mod cluster_choice;
 mod debrief;
 mod exercise;
 mod files;

@@ -4,7 +4,7 @@
 use netsplit_lab::state::on_demand::OnDemand;
 use netsplit_lab::state::page::downloads::Needs;
 
-use super::{files, grading, setting, student, task_page, texts};
+use super::{cluster_choice, files, grading, setting, student, task_page, texts};
 use crate::state::widgets::buttons::press;
 use crate::state::widgets::panel::{View, view};
 use crate::state::widgets::prelude::*;
@@ -12,6 +12,7 @@ use crate::state::widgets::prelude::*;
 pub(crate) struct Views {
     pub(crate) card: View,
     pub(crate) task_page: View,
+    pub(crate) cluster_choice: View,
     pub(super) setting: View,
     pub(super) grading: View,
     read_submissions: fn(&Handle, Vec<web_sys::File>),
@@ -20,6 +21,7 @@ pub(crate) struct Views {
 static VIEWS: Views = Views {
     card: |handle| student::card(&handle.read(), handle),
     task_page: view::<task_page::TaskPage>,
+    cluster_choice: view::<cluster_choice::Dialog>,
     setting: view::<setting::Setting>,
     grading: view::<grading::Grading>,
     read_submissions: files::read,

@@ -1,5 +1,7 @@
 //! The panel that sets an assignment: its instructions, goals and rules, and its link.
 
+use std::rc::Rc;
+
 use netsplit_gradebook::assignment::goals::KINDS;
 use netsplit_gradebook::assignment::guessing::TRIES;
 use netsplit_gradebook::assignment::marks::Mark;
@@ -12,7 +14,7 @@ use web_sys::HtmlInputElement;
 use super::exercise::{ExerciseChoice, student_link};
 use super::rules::{self, change, tick_box};
 use super::student::to_copy;
-use super::{goals, texts};
+use super::{cluster_choice, goals, texts};
 use crate::state::widgets::buttons::{link, press};
 use crate::state::widgets::fields::typed;
 use crate::state::widgets::prelude::*;
@@ -35,6 +37,13 @@ pub(super) fn Setting(HandleProps { handle }: &HandleProps) -> Html {
     let Some(assignment) = lab.assignment() else { return Html::default() };
     let (is_puzzle, is_exercise) = (assignment.puzzle().is_some(), assignment.exercise().is_some());
     let write = handle.enter(|lab, _, words| change(lab, &|terms| terms.words.clone_from(&words)));
+    let is_map_the_start = assignment.is_design() && !lab.teach.assignments.has_other_cluster(&lab.workspace);
+    // Selecting the link and copying it hands out the assignment too.
+    let oncopy = lab.teach.assignments.needs_cluster_choice(&lab.workspace).then(|| {
+        handle
+            .hand_out_any(Rc::new(|lab, _| lab.copy_link_for_students()))
+            .reform(|event: Event| event.prevent_default())
+    });
     html! {
         <div class="columns">
             <div class="task">
@@ -47,7 +56,8 @@ pub(super) fn Setting(HandleProps { handle }: &HandleProps) -> Html {
                 }
             </div>
             <div class="task">
-                { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.teach.assignments.link_for_students(lab.page()), Lab::copy_link_for_students, handle) }
+                <div {oncopy}>{ to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.teach.assignments.link_for_students(lab.page()), Lab::copy_link_for_students, handle) }</div>
+                if is_map_the_start { <SolvedWarning handle={handle.clone()} /> }
                 <p class="small">{ texts::LINK_CHANGES }{ " " }{ for local_address_warning(&lab.page().base) }</p>
                 <label>{ texts::INSTRUCTIONS }
                     <textarea rows="2" data-control="task-words" maxlength={WORDS.0.to_string()} value={assignment.terms.words.clone()} oninput={write} />
@@ -70,6 +80,17 @@ pub(super) fn Setting(HandleProps { handle }: &HandleProps) -> Html {
             </div>
         </div>
     }
+}
+
+/// Warns if the cluster on the map is a solution. The warning stays until the next result arrives, because every typed letter
+/// starts a new test, and the fields below would jump.
+#[component]
+fn SolvedWarning(HandleProps { handle }: &HandleProps) -> Html {
+    let warning = use_mut_ref(|| None);
+    if let Some(own) = handle.read().teach.assignments.batch(Batch::Own).marks.first() {
+        warning.replace(own.is_solved().then(|| cluster_choice::solved_warning(own)));
+    }
+    warning.borrow().clone().unwrap_or_default()
 }
 
 fn design_goals(lab: &Lab, assignment: &Assignment, handle: &Handle) -> Html {

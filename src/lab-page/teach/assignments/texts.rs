@@ -117,6 +117,20 @@ texts! {
     PUZZLES_ARE_PUBLIC = "The puzzle’s scene in its chapter can show a solution, so read the students’ explanations.";
 }
 
+// Choosing the cluster that students get.
+texts! {
+    WHICH_CLUSTER = "Which cluster do students get?";
+    WHY_WE_ASK = "The map differs from the assignment’s starting cluster. If the map shows your solution, keep the starting cluster.";
+    KEEP_THE_START = "Keep the starting cluster";
+    USE_THE_MAP = "Use the cluster on the map";
+    TESTING_CLUSTER = "Testing this cluster against the goals…";
+    meets_some_goals(met, all) = "This cluster meets {met} of {all} goals.";
+    MEETS_EVERY_GOAL = "This cluster already meets every goal, so students would have nothing to solve.";
+    MEETS_ENOUGH_GOALS = "This cluster already meets enough goals, so students would have nothing to solve.";
+    cant_be_tested(why) = "This cluster can’t be tested: {why}";
+    cant_be_the_start(problem) = "Students can’t get this cluster: {problem}.";
+}
+
 // An exercise.
 texts! {
     ASSIGN_AN_EXERCISE = "Assign an exercise instead";

@@ -39,6 +39,9 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
     });
     let lab = handle.read();
     let Some(card) = lab.teach.share.card() else { return html! {} };
+    // The link is for students, so a picture of the lecturer's solution must not go with it.
+    let may_show_solution = lab.page().assignment_being_set().is_some()
+        && lab.teach.assignments.has_other_cluster(&lab.workspace);
     html! {
         <section class="share" role="dialog" aria-label={texts::SHARE_THIS_RUN}>
             <div class="share-head">
@@ -50,9 +53,10 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
                 if !card.address.is_empty() {
                     <div class="row">
                         <input ref={field} type="text" readonly=true data-control="link" aria-label={texts::LINK} value={card.address.clone()} />
-                        { press("copy-link", texts::COPY, handle.hand_out(|lab, _| lab.teach.share.copy_link(&mut lab.workspace))) }
+                        { press("copy-link", texts::COPY, handle.hand_out(|lab, _| lab.copy_shared_link())) }
                     </div>
-                    <p>{ press("copy-picture", texts::COPY_PICTURE_AND_LINK, clipboard::copy_picture(handle)) }
+                    <p>
+                        if !may_show_solution { { press("copy-picture", texts::COPY_PICTURE_AND_LINK, clipboard::copy_picture(handle)) } }
                         if lab.page().has_tools() && lab.assignment().is_none() {
                             { " " }{ press("send-question", texts::SEND_AS_QUESTION, handle.hand_out(|lab, _| lab.teach.share.send_as_question(&mut lab.workspace, &lab.teach.present))) }
                         }
@@ -185,7 +189,7 @@ fn downloads(handle: &Handle) -> Html {
                 { press("save-stage-png", texts::MAP_PNG, save_map("png")) }
                 { press("save-spacetime-svg", texts::SPACE_TIME_SVG, diagram("svg")) }
                 { press("save-spacetime-png", texts::SPACE_TIME_PNG, diagram("png")) }
-                { press("handout", texts::HANDOUT, handle.hand_out(|lab, side| lab.save_handout(side, picture::svg, texts::MARKS))) }
+                { press("handout", texts::HANDOUT, handle.hand_out(|lab, side| lab.with_chosen_cluster(move |lab| lab.save_handout(side, picture::svg, texts::MARKS)))) }
             </p>
             <p class="small">{ texts::SCENARIO_SAYS }</p>
             <p class="exports">

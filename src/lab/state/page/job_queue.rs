@@ -40,4 +40,8 @@ pub enum Batch {
     Own,
     Guesses,
     Answers,
+    /// The starting cluster, while the lecturer chooses between it and the map.
+    Start,
+    /// The map's cluster, as if students started with it.
+    MapAsStart,
 }

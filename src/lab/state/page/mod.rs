@@ -146,6 +146,11 @@ impl Page {
         self.restrictions.assignment.as_deref().filter(|_| self.route.is_lab() || self.route.is_task_page())
     }
 
+    /// The code of the open assignment, while the instructor sets it up.
+    pub fn assignment_being_set(&self) -> Option<&str> {
+        self.assignment().filter(|_| self.is_open(Panel::ASSIGNMENT))
+    }
+
     /// Whether one of the instructor's two panels is open.
     pub fn is_teaching(&self) -> bool {
         self.is_open(Panel::ASSIGNMENT) || self.is_open(Panel::GRADING)

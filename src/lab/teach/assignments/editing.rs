@@ -57,9 +57,10 @@ impl Assignments {
 
     /// Whether the cluster on the map isn't the one that students start with.
     pub fn has_other_cluster(&self, workspace: &Workspace) -> bool {
-        let start = workspace.page.restrictions.rules.as_ref().map(|(_, start)| start);
-        start
-            .is_some_and(|start| *start != settled(workspace.runs[Side::A].session.scenario().clone(), false))
+        // A stored assignment's start may have a note or faults too.
+        let cluster = |scenario: &Scenario| settled(scenario.clone(), false);
+        let map = workspace.runs[Side::A].session.scenario();
+        workspace.page.assignment_start().is_some_and(|start| cluster(start) != cluster(map))
     }
 
     /// Makes the cluster on the map the one that students start with.
@@ -135,7 +136,7 @@ impl Assignments {
 }
 
 /// The link of a run's cluster, without its faults.
-fn start_of(run: Scenario) -> Result<String, Problem> {
+pub(super) fn start_of(run: Scenario) -> Result<String, Problem> {
     if run.protocol.script.is_some() {
         return Err(Problem::general(texts::SCRIPTED_START));
     }

@@ -1,8 +1,10 @@
 //! The open assignment: `editing` sets it, `solving` is the student's side, and `grading` has the class's submissions.
 //! `testing` grades them if they solve an exercise, `challenge` adds what a level needs, and `test_run` shows why a goal is missed.
 //! `missed` describes such a goal, `overlay` shows it all over the lab, and `refusals` explains the locked controls.
+//! `cluster_choice` asks which cluster students get.
 
 pub mod challenge;
+pub mod cluster_choice;
 pub(crate) mod editing;
 pub mod grading;
 pub mod missed;
@@ -33,6 +35,7 @@ use crate::state::page::route::Route;
 use crate::state::workspace::Workspace;
 use crate::teach::present::list::{self, Slide};
 use challenge::Challenge;
+use cluster_choice::ClusterChoice;
 use solving::{Draft, Version};
 use test_run::ShownTest;
 use testing::Testing;
@@ -44,6 +47,7 @@ pub struct Assignments {
     challenge: Option<Box<Challenge>>,
     outage_steps: Vec<String>,
     refusal: String,
+    cluster_choice: ClusterChoice,
     /// How many addresses of assignments have been opened.
     openings: u64,
     /// Increases whenever the assignment, the student's texts or the puzzle's run change.
@@ -74,7 +78,7 @@ pub struct Assignments {
     /// The text stored under [`grading::OPTIONS`].
     stored_options: String,
 
-    batches: [Marks; 3],
+    batches: [Marks; 5],
     testing: Testing,
 }
 
@@ -231,6 +235,7 @@ impl Assignments {
             None => self.submit(out, Batch::Own, 0, Vec::new()),
         }
         self.grade_class(out);
+        self.test_clusters(workspace);
     }
 
     pub fn try_guessing(&mut self, out: &mut Outbox) {
@@ -238,9 +243,20 @@ impl Assignments {
     }
 
     fn submit(&mut self, out: &mut Outbox, batch: Batch, of: usize, answers: Vec<Token>) {
+        self.submit_against(self.assignment.clone(), out, batch, of, answers);
+    }
+
+    fn submit_against(
+        &mut self,
+        assignment: Assignment,
+        out: &mut Outbox,
+        batch: Batch,
+        of: usize,
+        answers: Vec<Token>,
+    ) {
         let round = self.batch(batch).round + 1;
         self.batches[batch as usize] = Marks { round, marks: Vec::new(), of };
-        let task = Task::Mark { round, assignment: self.assignment.clone(), answers };
+        let task = Task::Mark { round, assignment, answers };
         out.push(if of == 0 {
             Effect::Stop(JobQueue::Grading(batch))
         } else {

@@ -89,6 +89,7 @@ impl Assignments {
 
     /// Grades the open run if it has changed. Call it once per frame, except during a drag.
     pub(crate) fn tick(&mut self, workspace: &mut Workspace) {
+        self.drop_outdated_question(workspace);
         let now = Some(version(workspace));
         let is_cluster = workspace.page.assignment().is_some() && self.assignment.is_design();
         if is_cluster && std::mem::replace(&mut self.sent, now) != now {

@@ -75,16 +75,18 @@ impl Card {
             _ => String::new(),
         };
         let at = units::playhead(session.now());
-        let what = if let Route::Run(payload) = route {
-            card.run = Some(payload);
-            let changes = match run.changes().len() as u64 {
-                0 => String::new(),
-                count => texts::with_changes(units::count(count, texts::CHANGE)),
-            };
-            texts::shares_run(&at, &changes)
-        } else {
-            texts::shares_comparison(&at)
+        let changes = match run.changes().len() as u64 {
+            0 => String::new(),
+            count => texts::with_changes(units::count(count, texts::CHANGE)),
         };
+        let what = match &route {
+            Route::Assignment(_, None) => texts::SHARES_ASSIGNMENT.to_owned(),
+            Route::Compare(..) => texts::shares_comparison(&at),
+            _ => texts::shares_run(&at, &changes),
+        };
+        if let Route::Run(payload) = route {
+            card.run = Some(payload);
+        }
         let length = units::grouped(card.address.chars().count() as f64);
         card.opens = texts::link_opens(&what, &length);
         card
@@ -92,7 +94,12 @@ impl Card {
 
     fn of_open_run(workspace: &Workspace) -> Self {
         let run = &workspace.runs[Side::A];
-        Self::new(&workspace.page, workspace.own_route(), run, run.locks().clone())
+        let route = match workspace.page.assignment_being_set() {
+            // The run on the map may be the lecturer's solution.
+            Some(code) => Ok(Route::Assignment(code.to_owned(), None)),
+            None => workspace.own_route(),
+        };
+        Self::new(&workspace.page, route, run, run.locks().clone())
     }
 
     fn with_locks(page: &Page, run: &Run, locks: Locks) -> Self {
@@ -144,6 +151,7 @@ struct Source {
     edit_revision: u64,
     view: Suffix,
     assignment: Option<String>,
+    is_being_set: bool,
     is_rebuilding: bool,
     /// `None` while the run plays, so that the link stays still enough to be copied.
     paused_at: Option<Time>,
@@ -155,6 +163,7 @@ impl Source {
             edit_revision: workspace.runs.edit_revision(),
             view: workspace.page.view.clone(),
             assignment: workspace.page.assignment().map(str::to_owned),
+            is_being_set: workspace.page.assignment_being_set().is_some(),
             is_rebuilding: workspace.clock.rebuilding,
             paused_at: (!workspace.clock.playing).then(|| workspace.runs[Side::A].session.now()),
         }

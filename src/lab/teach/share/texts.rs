@@ -11,6 +11,7 @@ texts! {
     with_changes(changes) = ", with its {changes}";
     CHANGE = "change";
     shares_run(time, changes) = "this run at {time}{changes}";
+    SHARES_ASSIGNMENT = "the assignment with its starting cluster";
     shares_comparison(time) = "both runs side by side at {time}";
     link_opens(what, length) = "The link opens {what}, and is {length} characters long.";
     COPIED = "Copied.";
