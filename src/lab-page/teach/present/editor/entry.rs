@@ -6,9 +6,10 @@ use netsplit_lab::units::SPEEDS;
 
 use super::texts;
 use super::timing::TimingEditor;
+use crate::state::browser::platform;
 use crate::state::widgets::buttons::toggle;
 use crate::state::widgets::fields::words_field;
-use crate::state::widgets::icons::{Icon, button, icon, sign};
+use crate::state::widgets::icons::{Icon, button, icon};
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::options;
 
@@ -27,13 +28,34 @@ pub(super) fn row(present: &Present, index: usize, entry: &Slide, handle: &Handl
                     </button>
                 }
                 <button type="button" data-control="entry-share" aria-label={texts::share_slide(place)} onclick={handle.hand_out(move |lab, _| lab.teach.present.share_entry(&mut lab.workspace, index))}>{ texts::SHARE }</button>
-                { sign("↑".into(), texts::move_up(place), "entry-up", index == 0, handle.press(move |lab, _| lab.teach.present.swap(&mut lab.workspace.out, index.saturating_sub(1)))) }
-                { sign("↓".into(), texts::move_down(place), "entry-down", place == present.list().len(), handle.press(move |lab, _| lab.teach.present.swap(&mut lab.workspace.out, index))) }
+                { mover(("entry-up", "↑", texts::move_up(place)), index, index.checked_sub(1), handle) }
+                { mover(("entry-down", "↓", texts::move_down(place)), index, (place < present.list().len()).then_some(place), handle) }
                 <a href={address} data-control="entry-open" aria-label={texts::open_run(place)}>{ texts::OPEN }</a>
                 { button(Icon::DELETE, texts::remove_run(place), "entry-remove", false, handle.press(move |lab, _| lab.teach.present.remove(&mut lab.workspace.out, index))) }
             </div>
             if is_expanded { { details(index, entry, handle) } }
         </li>
+    }
+}
+
+/// A button that swaps a slide with its neighbour at `to`. Without a neighbour it does nothing, but it isn't `disabled`, because
+/// it would lose the focus when its slide arrives at the end of the list.
+fn mover(
+    (control, arrow, label): (&'static str, &'static str, String),
+    from: usize,
+    to: Option<usize>,
+    handle: &Handle,
+) -> Html {
+    let id = move |index: usize| format!("{control}-{index}");
+    let onclick = handle.listen(move |handle, _| {
+        let Some(to) = to else { return };
+        handle.act(move |lab, _| lab.teach.present.swap(&mut lab.workspace.out, from.min(to)));
+        // The rows stay in place, so the focus can move before the next render, and before the next key.
+        platform::focus(&id(to));
+    });
+    html! {
+        <button type="button" class="quiet" id={id(from)} data-control={control} title={label.clone()} aria-label={label}
+            aria-disabled={to.is_none().then_some("true")} {onclick}>{ arrow }</button>
     }
 }
 
