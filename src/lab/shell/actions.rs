@@ -216,10 +216,8 @@ impl Lab {
         let (picture, workspace) = (self.picture(side), &self.workspace);
         let (run, page) = (&workspace.runs[side], &workspace.page);
         let effect = if let Some(assignment) = self.teach.assignments.current(page) {
-            let (lines, address) = (
-                self.teach.assignments.handout_lines(page),
-                page.address(&self.teach.assignments.route(None)),
-            );
+            let (lines, address) =
+                (self.teach.assignments.handout_lines(page), page.address(&page.route_for_students()));
             Handout { lines, address, draw, key }.of_assignment(
                 &assignment.start,
                 &self.maps[side],

@@ -40,8 +40,8 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
     let lab = handle.read();
     let Some(card) = lab.teach.share.card() else { return html! {} };
     // The link is for students, so a picture of the lecturer's solution must not go with it.
-    let may_show_solution = lab.page().assignment_being_set().is_some()
-        && lab.teach.assignments.has_other_cluster(&lab.workspace);
+    let may_show_solution =
+        lab.page().is_setting_up() && lab.teach.assignments.has_other_cluster(&lab.workspace);
     html! {
         <section class="share" role="dialog" aria-label={texts::SHARE_THIS_RUN}>
             <div class="share-head">

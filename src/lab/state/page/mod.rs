@@ -93,6 +93,8 @@ pub(crate) struct Restrictions {
     pub(crate) scene: SceneMode,
     /// The code of the open assignment.
     pub(crate) assignment: Option<String>,
+    /// Today's code of an assignment, and the code in an older format that it was opened with.
+    pub(crate) older_code: Option<[String; 2]>,
     /// Its terms and its starting cluster, if it is a design.
     pub(crate) rules: Option<(Terms, Scenario)>,
     /// The check of a student's cluster against the rules. It is a pointer, so that the first download doesn't contain it.
@@ -146,9 +148,16 @@ impl Page {
         self.restrictions.assignment.as_deref().filter(|_| self.route.is_lab() || self.route.is_task_page())
     }
 
-    /// The code of the open assignment, while the instructor sets it up.
-    pub fn assignment_being_set(&self) -> Option<&str> {
-        self.assignment().filter(|_| self.is_open(Panel::ASSIGNMENT))
+    /// Whether the instructor is setting up the open assignment.
+    pub fn is_setting_up(&self) -> bool {
+        self.assignment().is_some() && self.is_open(Panel::ASSIGNMENT)
+    }
+
+    /// The route that students get. An unedited assignment keeps the code that it was opened with.
+    pub(crate) fn route_for_students(&self) -> Route {
+        let code = self.restrictions.assignment.as_deref().unwrap_or_default();
+        let older = self.restrictions.older_code.as_ref().filter(|[current, _]| current == code);
+        Route::Assignment(older.map_or(code, |[_, older]| older).to_owned(), None)
     }
 
     /// Whether one of the instructor's two panels is open.

@@ -36,7 +36,7 @@ impl Assignments {
 
     /// Whether the lecturer is setting up a design, and has changed the map without saying whether students get that change.
     pub fn needs_cluster_choice(&self, workspace: &Workspace) -> bool {
-        workspace.page.assignment_being_set().is_some()
+        workspace.page.is_setting_up()
             && self.cluster_choice.withheld != Some(version(workspace))
             && self.has_other_cluster(workspace)
     }
@@ -89,7 +89,7 @@ impl Assignments {
 
     /// Undo and the Back button still work while the question is open.
     pub(super) fn drop_outdated_question(&mut self, workspace: &Workspace) {
-        let is_set_up = workspace.page.assignment_being_set().is_some();
+        let is_set_up = workspace.page.is_setting_up();
         self.cluster_choice.asked.take_if(|asked| !is_set_up || *asked != version(workspace));
     }
 }

@@ -137,6 +137,9 @@ impl Assignments {
             self.regrade(workspace);
         }
         self.publish(workspace);
+        if let Some(older) = self.older_code(code) {
+            workspace.page.restrictions.older_code = Some([self.code(), older]);
+        }
         if self.assignment.puzzle().is_some() {
             self.open_puzzle_run(workspace, run);
         } else if self.assignment.is_design() && !is_restored {
@@ -176,6 +179,13 @@ impl Assignments {
     /// The assignment's name in addresses and in stored attempts.
     pub(crate) fn code(&self) -> String {
         self.challenge.as_ref().map_or_else(|| self.assignment.code(), |challenge| challenge.level.code())
+    }
+
+    /// The code that was opened, if its terms are packed in an older format. It leaves out anything that a mail has added.
+    fn older_code(&self, opened: &str) -> Option<String> {
+        let (terms, _) = opened.split_once('!')?;
+        let is_intact = terms.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_.".contains(letter));
+        Some(format!("{terms}!{}", self.assignment.start)).filter(|older| is_intact && *older != self.code())
     }
 
     pub fn outage_steps(&self) -> &[String] {
@@ -291,7 +301,7 @@ impl Assignments {
     /// The full address that students get. An exercise's leads to that exercise's page.
     pub fn link_for_students(&self, page: &Page) -> String {
         let Some(path) = exercises::student_address(&self.assignment) else {
-            return page.address(&self.route(None));
+            return page.address(&page.route_for_students());
         };
         format!("{}{path}", page.base.rsplit_once("lab/").map_or("", |(root, _)| root))
     }

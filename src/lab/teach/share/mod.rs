@@ -94,10 +94,11 @@ impl Card {
 
     fn of_open_run(workspace: &Workspace) -> Self {
         let run = &workspace.runs[Side::A];
-        let route = match workspace.page.assignment_being_set() {
-            // The run on the map may be the lecturer's solution.
-            Some(code) => Ok(Route::Assignment(code.to_owned(), None)),
-            None => workspace.own_route(),
+        // The run on the map may be the lecturer's solution.
+        let route = if workspace.page.is_setting_up() {
+            Ok(workspace.page.route_for_students())
+        } else {
+            workspace.own_route()
         };
         Self::new(&workspace.page, route, run, run.locks().clone())
     }
@@ -151,7 +152,7 @@ struct Source {
     edit_revision: u64,
     view: Suffix,
     assignment: Option<String>,
-    is_being_set: bool,
+    is_setting_up: bool,
     is_rebuilding: bool,
     /// `None` while the run plays, so that the link stays still enough to be copied.
     paused_at: Option<Time>,
@@ -163,7 +164,7 @@ impl Source {
             edit_revision: workspace.runs.edit_revision(),
             view: workspace.page.view.clone(),
             assignment: workspace.page.assignment().map(str::to_owned),
-            is_being_set: workspace.page.assignment_being_set().is_some(),
+            is_setting_up: workspace.page.is_setting_up(),
             is_rebuilding: workspace.clock.rebuilding,
             paused_at: (!workspace.clock.playing).then(|| workspace.runs[Side::A].session.now()),
         }
