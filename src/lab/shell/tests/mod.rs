@@ -31,6 +31,7 @@ pub(crate) mod faulty_runs;
 mod flaws;
 mod from_the_book;
 mod gestures;
+mod handing_out;
 mod links;
 mod long_runs;
 mod manual_actions;
