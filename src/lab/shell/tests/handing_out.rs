@@ -44,7 +44,7 @@ fn setting_up() -> Lab {
     let goal =
         Goal { says: "Anything".to_owned(), condition: "write.p99_ms < 9000".to_owned(), ..Goal::default() };
     lab.apply(|lab| {
-        lab.teach.assignments.change_terms(&mut lab.workspace, &|terms| terms.goals = vec![goal.clone()])
+        lab.teach.assignments.change_terms(&mut lab.workspace, &|terms| terms.goals = vec![goal.clone()]);
     });
     lab
 }
@@ -69,7 +69,7 @@ fn an_open_card_copies_an_edit_that_no_frame_has_seen() {
 fn a_token_has_the_last_edit_before_it_is_graded() {
     let mut lab = page(&setting_up().teach.assignments.route(None).print());
     lab.apply(|lab| {
-        lab.teach.assignments.change_draft(&mut lab.workspace.out, |draft| draft.name = "Ana".into())
+        lab.teach.assignments.change_draft(&mut lab.workspace.out, |draft| draft.name = "Ana".into());
     });
     let copy = |lab: &mut Lab| hand_out(lab, |lab| lab.teach.assignments.copy_token(&mut lab.workspace));
     let before = copy(&mut lab);

@@ -140,7 +140,7 @@ fn a_student_keeps_their_attempt_when_the_next_one_types_over_their_name() {
     tab.does(|lab| lab.teach.unfinished.finish_name("Ana"));
     for _ in 0..3 {
         tab.does(|lab| {
-            lab.teach.assignments.change_draft(&mut lab.workspace.out, |draft| _ = draft.name.pop())
+            lab.teach.assignments.change_draft(&mut lab.workspace.out, |draft| _ = draft.name.pop());
         });
     }
     tab.enter_name("Bo");
