@@ -129,23 +129,29 @@ fn TokenForm(Props { code, student, exercise, source, .. }: &Props) -> Html {
         use_memo((exercise.clone(), source.clone()), |(id, source)| exercises::solution_link(id, source));
     // The token that the student has last tried to copy, and whether that worked.
     let copied = use_state(|| (String::new(), false));
-    let token =
-        Token::new(student.name(), &link).for_assignment(&assignment).explained(&explanation).to_string();
+    let (name, field) = (student.name().to_owned(), use_node_ref());
+    let token_with = move |explanation: &str| {
+        Token::new(&name, &link).for_assignment(&assignment).explained(explanation).to_string()
+    };
+    let token = token_with(&explanation);
     let note = match &*copied {
         (earlier, _) if *earlier != token => texts::HAS_YOUR_CODE,
         (_, true) => texts::COPIED,
         (_, false) => texts::COPY_IT_YOURSELF,
     };
     let copy = {
-        let (token, copied) = (token.clone(), copied.setter());
+        let (field, copied) = (field.clone(), copied.setter());
         move |_: MouseEvent| {
+            // The last letters may not have been rendered yet.
+            let token =
+                token_with(&field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default());
             let (own, copied) = (token.clone(), copied.clone());
             browser::copy(&token, Callback::from(move |has_worked| copied.set((own.clone(), has_worked))));
         }
     };
     html! {
         <div class="token-form">
-            <label>{ texts::EXPLAIN }<textarea rows="2" data-control="explanation" maxlength={EXPLANATION.to_string()} value={explanation} oninput={on_explanation} /></label>
+            <label>{ texts::EXPLAIN }<textarea ref={field} rows="2" data-control="explanation" maxlength={EXPLANATION.to_string()} value={explanation} oninput={on_explanation} /></label>
             <p class="token">
                 <label>{ texts::YOUR_TOKEN }<input type="text" readonly=true data-control="token" value={token} /></label>
                 <button type="button" class="action compact" data-control="copy-token" onclick={copy}>{ texts::COPY }</button>
