@@ -1,4 +1,4 @@
-# Runs .ci/run: the lints, and CI's selection of tests. docs/develop/build-and-test.md describes them.
+# Runs what .ci/run does, as three jobs side by side. docs/develop/build-and-test.md describes them.
 name: Test
 
 on:
@@ -22,6 +22,17 @@ concurrency:
 
 jobs:
   test:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: lints, goals: format lint }
+          - { name: native tests, goals: test-native }
+          - { name: browser tests, goals: browser-suite engines left-out }
+    env:
+      # Each job builds only once.
+      CARGO_INCREMENTAL: "0"
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ inputs.all && 240 || 90 }}
     permissions:
@@ -34,10 +45,11 @@ jobs:
       # Caches the crates' sources and the compiled dependencies.
       - uses: Swatinem/rust-cache@v2
         with:
+          key: ${{ matrix.name }}
           cache-on-failure: true
-      - run: .ci/run ${{ inputs.all && 'ALL=1' || '' }}
+      - run: make --keep-going ${{ matrix.goals }} ${{ inputs.all && 'ALL=1' || 'SUITE=ci' }}
       - name: Keep the screenshots of a failed run
-        if: failure()
+        if: failure() && matrix.name == 'browser tests'
         uses: actions/upload-artifact@v7
         with:
           name: screenshots
