@@ -27,6 +27,7 @@ mod real_settings;
 mod real_systems;
 mod refusals;
 mod regressions;
+mod scripted_cases;
 mod swarm;
 mod teaching;
 mod tutorial;

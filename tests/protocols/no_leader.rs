@@ -13,13 +13,15 @@ use netsplit_sim::random::{Purpose, Random, stream};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
-use netsplit_test_seeds::{runs_all_seeds, scaled};
+use netsplit_test_seeds::scaled;
+use netsplit_tests::cases::Case;
 use netsplit_tests::clusters;
 
 /// For each protocol.
 const SEEDS: u64 = 1_500;
-/// Of sentences.
-const KINDS: usize = 10;
+/// The kinds of explanation. Each has a scenario in `tests/cases/`.
+const KINDS: [&str; 10] =
+    ["no majority", "old log", "by hand", "yields", "held", "waits", "cut off", "split", "election", "next"];
 /// How often a run is looked at.
 const LOOKS: u64 = 4;
 const FROM: Time = Time(500_000_000);
@@ -150,10 +152,23 @@ fn what_is_said_of_a_missing_leader_comes_true() {
             }
         }
     }
-    // A node yields only if no primary is left and the cuts make no clear sides, which is rare.
-    let least = |kind| if kind == "yields" { 2 } else { 20 };
-    let has_all = seen.len() == KINDS && seen.iter().all(|(&kind, &times)| times >= least(kind));
-    assert!(has_all || !runs_all_seeds(), "{seen:?}");
+    // Random faults reach the other kinds only by luck.
+    for kind in ["no majority", "by hand", "waits", "election", "next"] {
+        assert!(seen.get(kind) >= Some(&scaled(20)), "{kind}: {seen:?}");
+    }
     // Rivals may depose each other for seconds, which no look at one moment can tell.
     assert!(late.len() <= 2, "nobody took over: {late:#?}");
+}
+
+#[test]
+fn each_explanation_appears_in_its_scenario_and_comes_true() {
+    for kind in KINDS {
+        let mut case = Case::open(format!("cases/no-leader-{}.toml", kind.replace(' ', "-")));
+        case.play();
+        let (mut cluster, mut frame) = (case.session.cluster().clone(), Frame::default());
+        cluster.frame(&mut frame);
+        let (found, is_expected, who) =
+            meaning(frame.leaderless.unwrap_or_else(|| panic!("{kind}: it has a leader")));
+        assert_eq!((found, takes_over(&mut cluster, &who)), (kind, is_expected));
+    }
 }

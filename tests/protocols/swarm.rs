@@ -17,7 +17,7 @@ use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
-use netsplit_test_seeds::{runs_all_seeds, scaled};
+use netsplit_test_seeds::scaled;
 use netsplit_tests::trials::{Subject, Trial, broken};
 use netsplit_tests::{
     clusters, durability_trials, leadership, membership_trials, session_trials, sharded_trials,
@@ -194,13 +194,10 @@ fn shards_change_hands_and_keep_their_promises() {
             }
         }
     }
-    let own = ["refused a change", "sealed", "installed", "took over", "stale map", "waits for its shard"];
-    let more = ["partial answer", "split a range", "took a node out", "resumed a transfer"];
-    let notes = own.iter().chain(&more).map(|note| format!("note: {note}"));
     let changes = ["join", "leave", "remove", "split", "merge", "shift", "assign"];
     let changes = changes.iter().map(|change| format!("change: {change}"));
-    let missing: Vec<String> = notes.chain(changes).filter(|sight| !seen.contains_key(sight)).collect();
-    assert!(missing.is_empty() || !runs_all_seeds(), "never came to: {missing:?}");
+    let missing: Vec<String> = changes.filter(|sight| !seen.contains_key(sight)).collect();
+    assert!(missing.is_empty(), "never came to: {missing:?}");
 }
 
 #[test]
@@ -208,20 +205,13 @@ fn shards_change_hands_and_keep_their_promises() {
 fn groups_change_their_members_and_keep_their_promises() {
     let mut failures = Vec::new();
     for (name, subject) in membership_trials::subjects() {
-        let mut seen: BTreeMap<String, u64> = BTreeMap::new();
         for seed in 0..scaled(MEMBERSHIP_SEEDS) {
             let trial = Trial::new(&subject, seed);
             let report = trial.report(&subject);
             if !report.broken.is_empty() {
                 failures.push(format!("{name}, seed {seed}, {:?}: {:?}", trial.parameters, report.broken));
             }
-            seen.extend(report.sights);
         }
-        let needs_operator = subject.choices == membership_trials::MANUAL_REPAIR && subject.scheme.is_some();
-        assert!(
-            needs_operator || seen.contains_key("note: promoted a replica") || !runs_all_seeds(),
-            "{name}"
-        );
     }
     assert!(failures.is_empty(), "{failures:#?}");
 }
@@ -337,18 +327,6 @@ fn overlapping_quorums_are_not_linearizable() {
         broken(&machine, &[Promise::Linearizable]).iter().any(|(_, sentence)| !sentence.is_empty())
     });
     assert!(found);
-}
-
-#[test]
-fn a_removed_raft_node_that_deposes_leaders_is_not_a_replica() {
-    let subject = Subject::from(&netsplit_protocols::RAFT);
-    for seed in [172, 651, 2_199, 61_738] {
-        let trial = Trial::new(&subject, seed);
-        let mut frame = Frame::default();
-        trial.run(&subject).frame(&mut frame);
-        assert_eq!(frame.leader(), None, "seed {seed} no longer ends during an election");
-        assert_eq!(trial.report(&subject).broken, [], "seed {seed}");
-    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Shared by the native tests, the swarm, the fuzzer and the benchmarks: test clusters, randomised trials, and protocols
 //! with planted bugs.
 
+pub mod cases;
 pub mod checker_bench;
 pub mod clusters;
 pub mod durability_trials;

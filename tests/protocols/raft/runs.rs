@@ -1,12 +1,10 @@
 //! Many seeded runs under every fault of the contract, each looked at after every event; and the same with
 //! planted bugs, which have to be noticed. `RAFT_RUNS` sets how many.
 
-use std::collections::BTreeMap;
-
 use netsplit_protocols::guarantees::Guarantees;
 use netsplit_protocols::raft::{Flaw, Note, Raft, ReadMode, Role, Routing, Settings};
 use netsplit_sim::action::Action;
-use netsplit_sim::cluster::Cluster;
+use netsplit_sim::cluster::{Cluster, Progress};
 use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::ReplicaView;
 use netsplit_sim::ids::{ClientId, NodeId};
@@ -14,9 +12,9 @@ use netsplit_sim::protocol::{Described, Promise, Protocol, Survives};
 use netsplit_sim::random::{Jitter, Purpose, Random, stream};
 use netsplit_sim::setup::{Mix, Pace, Setup};
 use netsplit_sim::time::{Span, Time};
-use netsplit_sim::trace::EventKind;
-use netsplit_test_seeds::{runs_all_seeds, scaled};
-use netsplit_tests::{clusters, trials};
+use netsplit_test_seeds::scaled;
+use netsplit_tests::cases::Case;
+use netsplit_tests::{clusters, scripted, trials};
 
 use super::safety::Safety;
 use super::{defaults, room};
@@ -117,11 +115,10 @@ fn commands(random: &mut Random, nodes: u16, script: &mut Vec<(Time, Action)>) {
     }
 }
 
-/// How often each moment was noted, and whether the servers were equal at rest.
-type Judged = (BTreeMap<u8, u64>, Result<(), String>);
+/// Whether the servers were equal at rest.
+type Judged = Result<(), String>;
 
 /// Runs it with the safety properties checked after every event; then the promises of its contract.
-/// Tells how often each moment was marked, and whether all is well at rest.
 fn judge(run: &Run) -> Result<Judged, String> {
     let nodes = run.setup.nodes.len() as u16;
     let mut cluster = clusters::start::<Raft>(&run.setup, &run.settings);
@@ -142,14 +139,7 @@ fn judge(run: &Run) -> Result<Judged, String> {
     if let Some((promise, sentence)) = trials::broken(&cluster, &run.promises).first() {
         return Err(format!("{}: {sentence}", promise.checker()));
     }
-    let rest = at_rest(&cluster, nodes);
-    let mut notes = BTreeMap::new();
-    for event in cluster.trace().kept() {
-        if let EventKind::Noted { note, .. } = event.kind {
-            *notes.entry(note).or_insert(0) += 1;
-        }
-    }
-    Ok((notes, rest))
+    Ok(at_rest(&cluster, nodes))
 }
 
 /// After the quiet time one leads, and every member has what it has.
@@ -174,30 +164,32 @@ fn at_rest(cluster: &Cluster, nodes: u16) -> Result<(), String> {
 #[test]
 #[ignore = "slow"]
 fn the_five_properties_hold_after_every_event() {
-    let mut seen = BTreeMap::new();
     for seed in 0..scaled(runs()) {
         let run = run(seed);
-        match judge(&run).and_then(|(notes, rest)| rest.map(|()| notes)) {
-            Ok(notes) => notes.into_iter().for_each(|(note, times)| *seen.entry(note).or_insert(0) += times),
-            Err(broken) => panic!("seed {seed}, {:?}: {broken}", run.settings),
-        }
+        assert_eq!(judge(&run).flatten(), Ok(()), "seed {seed}, {:?}", run.settings);
     }
-    // The runs prove nothing about what never happened in them.
-    for (note, kind) in (0..).zip(Note::KINDS) {
-        if note == Note::JoiningFailed.kind() {
-            // It takes a server that is silent for long: `members` has that.
-            continue;
+}
+
+/// Random runs reach some notes only by luck.
+#[test]
+fn the_five_properties_hold_in_scripted_runs_that_reach_every_note() {
+    let mut missing: Vec<&str> = Note::KINDS.iter().map(|kind| kind.name).collect();
+    let cases = ["goldens", "cases"].into_iter().flat_map(|folder| Case::all(folder, "raft-"));
+    for Case { path, mut session, until } in cases.filter(|case| case.session.flaw().is_none()) {
+        let (mut safety, nodes) = (Safety::default(), session.setup().nodes.len() as u16);
+        while session.advance(until, 1) == Progress::OutOfBudget {
+            assert_eq!(safety.look(session.cluster(), nodes), Ok(()), "{}", path.display());
         }
-        let times = seen.get(&note).copied().unwrap_or(0);
-        assert!(times > 0 || !runs_all_seeds(), "{} never happened", kind.name);
+        missing.retain(|note| scripted::notes(&session, note) == 0);
     }
+    assert!(missing.is_empty(), "no script reaches {missing:?}");
 }
 
 #[test]
 fn a_sole_member_does_not_commit_an_entry_before_its_flush() {
     let run = run(81);
     assert!(run.settings.members == 1 && run.setup.nodes[0].fsync > Span::ZERO, "choose another seed");
-    assert_eq!(judge(&run).and_then(|(_, rest)| rest), Ok(()));
+    assert_eq!(judge(&run).flatten(), Ok(()));
 }
 
 fn is_caught(flaw: Flaw, seed: u64) -> bool {

@@ -4,6 +4,7 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, SiteId, Value};
 use netsplit_sim::setup::LinkQuality;
 use netsplit_sim::sites::SiteAction;
+use netsplit_sim::trace::EventKind;
 
 use super::*;
 use crate::compare::trade::tests::try_remedies;
@@ -161,4 +162,30 @@ fn an_election_keeps_its_pace_during_a_request_and_one_skip_ends_both() {
         Some("20× slower"),
         "a later request is slowed down again"
     );
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_shard_keeps_its_pause_when_its_keys_move_later() {
+    let source = include_str!("../../../../../tests/cases/lab-pause-before-a-move.toml");
+    let mut lab = lab();
+    assert!(lab.load(netsplit_scenario::format::text::parse(source).expect("a scenario")));
+    let mut look_after = |ms| {
+        play_on(&mut lab, ms);
+        let session = &lab.run(Side::A).session;
+        let is_move = |note: u8| session.about().notes[usize::from(note)].name == "took over";
+        let mut events = session.cluster().trace().kept().iter();
+        let has_moved =
+            events.any(|event| matches!(event.kind, EventKind::Noted { note, .. } if is_move(note)));
+        let rows = Screen::of(&mut lab, Side::A).story.expect("the crash has a story").1;
+        let pauses = rows.into_iter().filter(|row| row.text.starts_with("Writes resumed on"));
+        // A shard gets another letter when it moves.
+        (
+            has_moved,
+            pauses.map(|row| (row.number, row.at, row.text.matches("shard").count())).collect::<Vec<_>>(),
+        )
+    };
+    let (has_moved, pauses) = look_after(4_000);
+    assert!(!has_moved && !pauses.is_empty(), "a pause must end before any keys move: {pauses:?}");
+    assert_eq!(look_after(5_000), (true, pauses));
 }

@@ -152,12 +152,6 @@ fn a_few_gestures_cause_no_contradiction() {
     Tally::of(0..2, Tally::use_lab);
 }
 
-#[test]
-#[ignore = "slow"]
-fn a_shard_keeps_its_pause_when_its_keys_move_later() {
-    Tally::of(519..520, Tally::use_lab);
-}
-
 /// `NETSPLIT_SCREEN_SEEDS=40..41` replays one seed, and `make swarm` sets it to run many.
 fn chosen_seeds() -> Range<u64> {
     let chosen = std::env::var("NETSPLIT_SCREEN_SEEDS").ok().map(|seeds| {
