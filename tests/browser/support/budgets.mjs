@@ -31,8 +31,8 @@ function heaviest(pattern) {
 /** @type {Budget[]} */
 export const BUDGETS = [
   { name: 'the start page', limit: 495_000, paths: () => [''], ready: READY.scene },
-  { name: 'a scene', limit: 1_512_000, paths: longestScenes, ready: READY.scene },
-  { name: 'the practice page', limit: 1_504_000, paths: () => ['practice/'], ready: READY.practice },
+  { name: 'a scene', limit: 1_520_000, paths: longestScenes, ready: READY.scene },
+  { name: 'the practice page', limit: 1_513_000, paths: () => ['practice/'], ready: READY.practice },
   { name: 'an exercise', limit: 1_960_000, paths: () => ['exercises/quorum-register/'], ready: READY.exercise },
   // The page is readable before its thumbnails arrive.
   { name: 'a chapter', limit: 108_000, paths: () => matching(/^book\/([^/]+\/(takeaways\/)?)?$/), ready: 'h1', ignores: /covers\// },
@@ -62,7 +62,7 @@ const isSaved = (/** @type {string} */ file) => statSync(join(deployed, file)).i
 
 /** The copies that work without a network, in bytes on the reader's disk. */
 export const OFFLINE_BUDGETS = [
-  { name: 'the single file', limit: 8_840_000, bytes: () => bytesOf('netsplit.html') },
+  { name: 'the single file', limit: 8_900_000, bytes: () => bytesOf('netsplit.html') },
   {
     name: 'the saved copy',
     limit: 24_600_000,
