@@ -9,7 +9,7 @@ const FOLDER = new URL('../../../static/styles/', import.meta.url);
 
 /** The pseudo-classes and pseudo-elements that all three know. Look up a new one on MDN before you add it. */
 const SUPPORTED = new Set(`::after ::backdrop ::before ::placeholder :active :checked :disabled :empty :enabled :first-child :focus :focus-visible
-  :focus-within :hover :is :last-child :not :nth-child :nth-of-type :only-child :root :target :where`.split(/\s+/));
+  :focus-within :hover :invalid :is :last-child :not :nth-child :nth-of-type :only-child :out-of-range :root :target :where`.split(/\s+/));
 
 /** Each use of a newer selector, with what the oldest browsers show instead. */
 const DISPENSABLE = {
@@ -20,6 +20,7 @@ const DISPENSABLE = {
   ':has(main.guided)': 'fallbacks.css gives the scene its height',
   ':has(> main.guided)': 'fallbacks.css gives the scene its height',
   ':has(> section.task)': 'fallbacks.css lets the column scroll',
+  ':has(+ section.assignment)': 'the student’s name has a row of its own, so “Run tests” may need scrolling',
   ':has(.exit)': 'the way out of a mode scrolls away with the header',
   ':has(.findings)': 'the meters keep the size that they have above a chart',
   ':has(.findings.final)': 'the chart covers the map, instead of replacing it',
