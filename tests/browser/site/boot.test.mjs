@@ -10,19 +10,12 @@ import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
-test('the app starts without an error, a warning or a foreign request', async () => {
-  const page = await openPage(site.browser, site.url);
-  await waitForApp(page);
-  assert.match(await page.innerText('#app'), /Examples/);
-  assertClean(page);
-  await closePage(page);
-});
-
-test('the app starts under a path', async (t) => {
+test('the app starts under a path, without an error, a warning or a foreign request', async (t) => {
   const nested = await startServer({ prefix: '/some/where/' });
   t.after(nested.close);
   const page = await openPage(site.browser, `${nested.url}lab/`);
   await waitForApp(page);
+  assert.match(await page.innerText('#app'), /Examples/);
   assertClean(page);
   await closePage(page);
 });
@@ -94,7 +87,7 @@ test('opened as a file, each page says that it needs a server', async () => {
 });
 
 test('links that a mail or a chat has bent lead to their run, under a path too', async (t) => {
-  const nested = await startServer({ prefix: '/some/where/' });
+  const nested = await startServer({ prefix: '/some/where/', maxAge: 600 });
   t.after(nested.close);
   const link = linkOf(randomScenario(7), 100);
   const { hash } = JSON.parse(netsplit('run', link, '--json'));

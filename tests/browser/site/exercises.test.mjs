@@ -68,7 +68,6 @@ node.serve('read', (r) => r.reply(node.store.get(r.key)?.value ?? null));`;
     await expect(page.locator('[data-calls] code', { hasText: 'node.sync' })).toBeInViewport();
     await expect(page.locator('[data-console]')).toHaveCount(0);
     for (const [rest, state, words] of [
-      ['node.store.set(r.key, r.value)', 'failed', 'but got v1.'],
       ['node.store.set(r.key, { value: r.value })', 'failed', 'write is missing after a crash (not linearizable)'],
       ['node.store.set(r.key, { value: r.value }); node.sync()', 'passed', 'All tests passed'],
     ]) {

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
+import { assertClean, closePage, hurry, openPage, useSite } from '../support/harness.mjs';
 import { focusIsVisible, press, tabTo } from '../support/keyboard.mjs';
 import { PAGE_KINDS } from '../support/page-kinds.mjs';
 import { drawn, says, started } from '../support/scenes.mjs';
@@ -47,6 +47,7 @@ for (const { name, path, ready, steps } of [...PAGE_KINDS, ...MORE_KINDS]) {
   test(`${name} keeps the focus visible`, async () => {
     const page = await visit(path);
     await page.waitForSelector(ready, { state: 'attached' });
+    if (name === 'a cluster scene') await hurry(page, 200);
     const { pathname } = new URL(page.url());
     for (const step of steps) {
       await tabTo(page, visible(page, step.target).first());
@@ -89,19 +90,20 @@ test('“Go deeper” keeps the focus visible in its frame', async () => {
   const page = await visit('book/1/strong-consistency/#deeper');
   const frame = page.frameLocator('#part iframe');
   await activate(page, frame.locator('.strip button').first());
+  await hurry(page.frame('netsplit-part'), 200);
   await frame.locator('.talk:not([data-state="watching"])').waitFor();
   await focusIsVisible(page);
   await close(page);
 });
 
-for (const [name, opener, key, menu] of [
-  ['a node’s menu', '[data-node="n2"]', 'm', '.menu'],
-  ['the sentence’s menu', '#word-rule', 'Enter', '.headline ul'],
-  ['the Share card', '[data-control="share"]', 'Enter', '.share'],
-  ['More', '[data-control="more"]', 'Enter', '#more'],
-]) {
-  test(`${name} closes when Tab leaves it`, async () => {
-    const page = await visit('lab/');
+test('a node’s menu, the sentence’s menu, the Share card and More each close when Tab leaves them', async () => {
+  const page = await visit('lab/');
+  for (const [opener, key, menu] of [
+    ['[data-node="n2"]', 'm', '.menu'],
+    ['#word-rule', 'Enter', '.headline ul'],
+    ['[data-control="share"]', 'Enter', '.share'],
+    ['[data-control="more"]', 'Enter', '#more'],
+  ]) {
     await page.locator(opener).press(key);
     await page.locator(`${menu} button:visible`).first().focus();
     await press(page, 'Tab');
@@ -110,9 +112,9 @@ for (const [name, opener, key, menu] of [
     while (await page.isVisible(`${menu}:focus-within`)) await press(page, 'Tab');
     await expect(page.locator(menu)).toBeHidden();
     await focusIsVisible(page);
-    await close(page);
-  });
-}
+  }
+  await close(page);
+});
 
 test('Enter doesn’t skip a prediction, but a clicker does', async () => {
   const page = await visit('book/1/utilisation/');

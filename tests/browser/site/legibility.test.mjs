@@ -31,7 +31,7 @@ async function onEach(screens, page, problems, step, find) {
 
 /** The captions and buttons that need scrolling. */
 const offScreen = (page) =>
-  page.locator('.say, .strip button, #front .stage, #front .sd-view, .slider-stage').evaluateAll((parts) => parts.filter((part) => {
+  page.evaluate(() => [...document.querySelectorAll('.say, .strip button, #front .stage, #front .sd-view, .slider-stage')].filter((part) => {
     const { top, bottom, left, right } = part.getBoundingClientRect();
     return top < 0 || left < 0 || bottom > innerHeight + 1 || right > innerWidth + 1;
   }).map((part) => `“${part.textContent.slice(0, 30)}” is off the screen`));
@@ -65,7 +65,7 @@ for (const file of scenes) {
     const [page, problems] = [await openPage(site.browser, site.url + file, SMALLEST), []];
     const check = () => layoutProblems(page, '.frame');
     await finish(page, async (presses) => {
-      await onEach(screensOf(file), page, problems, `stop ${presses}`, async () => [...(await check()), ...(await offScreen(page)), ...(await stripProblems(page))]);
+      await onEach(screensOf(file), page, problems, `stop ${presses}`, async () => (await Promise.all([check(), offScreen(page), stripProblems(page)])).flat());
       if (presses !== 1 || !onAllScreens.includes(file)) return;
       problems.push(...(await accessibilityProblems(page, '#front')));
       await onEach(OTHER_SCREENS, page, problems, `stop ${presses}`, () => offScreen(page));
@@ -85,7 +85,11 @@ for (const path of parts) {
     const part = page.frame('netsplit-part');
     await hurry(part, 200);
     for (let presses = 0; !(await page.isVisible('#end-card')); presses += 1) {
-      await part.waitForSelector('.talk:not([data-state="watching"])');
+      // Only a step's last picture is checked, so most parts skip the animation that leads to it.
+      await part.waitForFunction((skips) => {
+        if (skips) document.querySelector('.strip [data-control="skip"]')?.click();
+        return document.querySelector('.talk:not([data-state="watching"])') !== null;
+      }, !onAllScreens.includes(path));
       await onEach(screensOf(path), page, problems, `stop ${presses}`, async () => {
         await settled(part);
         return [...(await layoutProblems(page, '.where')), ...(await layoutProblems(part, 'main'))];

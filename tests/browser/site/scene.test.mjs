@@ -3,14 +3,13 @@
 import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
-import { control } from '../support/lab.mjs';
+import { control, settled } from '../support/lab.mjs';
 import { advanceTo, drawn, finish, says, started } from '../support/scenes.mjs';
 import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: '' });
 
-/** A page with a storage of its own. */
-const visit = (path, options = {}) => openPage(site.browser, site.url + path, { prepare() {}, ...options });
+const visit = (path, options) => openPage(site.browser, site.url + path, options);
 const area = (page, name) => page.locator('.site-header').getByRole('link', { name, exact: true }).click();
 const done = (page) => page.locator('[data-card].done').evaluateAll((cards) => cards.map((card) => card.dataset.term));
 const step = (page, words) => page.locator('#steps [data-step]', { hasText: words }).waitFor();
@@ -36,8 +35,8 @@ journey('a scene counts its steps, goes back, and keeps its place across a reloa
   await closePage(page);
 });
 
-test('the end card explains the scene, leads to the glossary and back, and opens this run in the lab', async () => {
-  const page = await visit('book/1/eventual-consistency/');
+test('the end card explains the scene, leads to the glossary and back, and opens this run in the lab, where a request is answered without Play', async () => {
+  const page = await visit('book/1/eventual-consistency/', { newcomer: true });
   await finish(page);
   await assertGood(page);
   await page.getByText('Why?').click();
@@ -48,6 +47,13 @@ test('the end card explains the scene, leads to the glossary and back, and opens
   await page.click('#open-in-lab');
   await page.waitForSelector('[data-node="Tokyo"]');
   assert.match(await page.getAttribute('[data-node="London"]', 'aria-label'), /seat 7 is Chie/);
+  await page.waitForSelector('[data-client="Ada"][aria-label*="bought it"]');
+  await settled(page);
+  await page.waitForSelector('[aria-label="Chie: stale read. Why?"]');
+  // That button covers the middle of her label.
+  await page.click('[data-client="Chie"]', { position: { x: 20, y: 20 } });
+  await page.locator('.menu').getByRole('button', { name: 'Look at seat' }).click();
+  await page.waitForSelector('[data-client="Chie"][aria-label*="saw it"]');
   assertClean(page);
   await closePage(page);
 });

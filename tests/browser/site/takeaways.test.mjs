@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
-import { control, settled } from '../support/lab.mjs';
+import { control } from '../support/lab.mjs';
 import { OWN_SCENES, advanceTo, finish, says, started } from '../support/scenes.mjs';
 
 const site = useSite({ page: 'book/' });
@@ -47,20 +47,6 @@ test('the ends of a cable can be dragged', async () => {
   await drag(page, '.grab', [0, 40]);
   await says(page, 'both keep the higher count');
   assertClean(page);
-  await closePage(page);
-});
-
-test('a request in a scene’s run is answered without pressing Play', async () => {
-  const page = await openPage(site.browser, `${site.url}1/eventual-consistency/`, { newcomer: true });
-  await finish(page);
-  await page.click('#open-in-lab');
-  await page.waitForSelector('[data-client="Ada"][aria-label*="bought it"]');
-  await settled(page);
-  await page.waitForSelector('[aria-label="Chie: stale read. Why?"]');
-  // That button covers the middle of her label.
-  await page.click('[data-client="Chie"]', { position: { x: 20, y: 20 } });
-  await page.locator('.menu').getByRole('button', { name: 'Look at seat' }).click();
-  await page.waitForSelector('[data-client="Chie"][aria-label*="saw it"]');
   await closePage(page);
 });
 
