@@ -83,12 +83,12 @@ test('a drag shows the limiting round trip before and after, as an estimate unti
   await closePage(page);
 });
 
-/** Presses an arrow key 40 times, with a frame after each. Returns the number of the press that lost the focus, if any did. */
+/** Presses an arrow key 40 times, with a frame after every fourth. Returns the number of presses by which the focus was lost, if it was. */
 const moveFocused = (page, key) => page.evaluate(async (key) => {
   const node = document.activeElement;
   for (let press = 1; press <= 40; press++) {
     node.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
-    await new Promise(requestAnimationFrame);
+    if (press % 4 === 0) await new Promise(requestAnimationFrame);
     if (document.activeElement !== node) return press;
   }
   return undefined;

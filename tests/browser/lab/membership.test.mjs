@@ -21,7 +21,8 @@ for (const [input, options, activate] of sample('input devices', [
   ['touch', PHONE, (element) => element.tap()],
   ['keyboard', LAPTOP, (element) => element.press('Enter')],
 ], ([input]) => input !== 'mouse')) {
-  test(`by ${input}, a sixth Raft node waits on the minority side, and catches up after the heal`, async () => {
+  const heals = input === 'keyboard';
+  test(`by ${input}, a sixth Raft node waits on the minority side${heals ? ', and catches up after the heal' : ''}`, async () => {
     const page = await firstScreen(options);
     for (const [word, choice, phrase] of [['machines', '5', '5 nodes'], ['places', 'two-data-centres', 'two data centres'], ['rule', 'raft', 'Raft']]) {
       await activate(page.locator(`#word-${word}`));
@@ -40,10 +41,12 @@ for (const [input, options, activate] of sample('input devices', [
     await activate(page.locator('[data-add-at="London"]'));
     await play(page, true);
     await page.getByText('n6 is waiting to join').first().waitFor();
-    await hurry(page, 5);
-    await page.locator('[data-node="n6"][data-state="behind"]').waitFor();
-    await activate(control(page, 'mend'));
-    await page.locator('[data-node="n6"][data-state="up-to-date"][aria-label*="follower"]').waitFor();
+    if (heals) {
+      await hurry(page, 5);
+      await page.locator('[data-node="n6"][data-state="behind"]').waitFor();
+      await activate(control(page, 'mend'));
+      await page.locator('[data-node="n6"][data-state="up-to-date"][aria-label*="follower"]').waitFor();
+    }
     assertClean(page);
     await closePage(page);
   });

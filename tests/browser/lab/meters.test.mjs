@@ -98,8 +98,7 @@ const OUTAGE = { latency: 'stalled', availability: 'down', ...clients('unserved'
 /** The differences from `FINE`. A heal is compared with the time before its fault. */
 const EXPECTED = {
   synchronous: {
-    'drag Tokyo away': { latency: 'up' },
-    'cut Ashburn–London': OUTAGE,
+    // The drag and the cut are tested natively (src/lab/results/meters/tests/).
     'isolate Tokyo': OUTAGE,
     heal: {},
   },
@@ -142,7 +141,7 @@ for (const [protocol, expected] of sample('replication modes', Object.entries(EX
       assert.deepEqual(actual, { ...FINE, ...differences }, gesture);
       await assertEqualToCommandLine(page);
     };
-    for (const gesture of ['drag Tokyo away', 'cut Ashburn–London']) {
+    for (const gesture of ['drag Tokyo away', 'cut Ashburn–London'].filter((one) => one in expected)) {
       await check(gesture);
       await control(page, 'undo').click();
       await settled(page);
@@ -169,16 +168,11 @@ test('during a drag the latency is labelled as an estimate, and is no metric', a
   await closePage(page);
 });
 
-test('the latency meter shows reads beside stalled writes, and screen readers get every number', async () => {
+test('in an outage, screen readers get every number, and only the headline’s meter is open until a click opens another', async () => {
   const page = await open(`#/lab/${linkOf(threeCities('synchronous', ISOLATE_TOKYO), 12_000)}`);
   assert.match(await page.locator('[data-meters-spoken]').textContent(), /^Latency: writes stalled, reads \d+ ms.*Consistency: 100%.*Availability: \d\d%/);
   await page.waitForSelector('b[data-metric="meters.read_ms"][data-window="meter"][data-value]');
   await assertEqualToCommandLine(page);
-  await closePage(page);
-});
-
-test('only the headline’s meter is open, until a click opens another', async () => {
-  const page = await open(`#/lab/${linkOf(threeCities('synchronous', ISOLATE_TOKYO), 12_000)}`);
   await expect(page.locator('[data-result-headline]')).toContainText('No write can commit');
   const unfolded = page.locator('[data-meter]:has(.meter-strip)');
   await expect(unfolded).toHaveAttribute('data-meter', 'availability');

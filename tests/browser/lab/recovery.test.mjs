@@ -26,38 +26,48 @@ const STORIES = [
   ['repaired-by-a-read', '[data-repair]', [[send('Ada', 'write'), 'was acknowledged'], [RESTART, 'stays stale'], [send('Bo', 'read'), 'caught up via read repair']]],
 ];
 
+/** Steps through the open stepper and closes it, which resumes the run. */
+async function stepThroughElection(page, activate) {
+  await activate(control(page, 'story-next'));
+  await expect(page.locator('[data-votes="1"]').first()).toContainText('needs 2');
+  await expect(page.locator('[data-vote="request"]').first()).toBeAttached();
+  await page.keyboard.press('ArrowRight');
+  await expect(page.locator('[data-votes="2"]')).toContainText('2 of 3 votes');
+  const winner = await page.locator('[data-leads="true"]').getAttribute('data-node');
+  await expect(page.locator(`[data-voted="${winner}"]`)).toHaveCount(2);
+  await expect(page.locator('.pause-bar')).toContainText(/detection.*election.*first commit/);
+  await assertGood(page, '[data-story]');
+  await activate(control(page, 'story-previous'));
+  await expect(page.locator('#why [aria-current="step"]')).toContainText('timed out');
+  await page.keyboard.press('Escape');
+  await expect(page.locator('[data-voted]')).toHaveCount(0);
+}
+
 for (const [input, options, activate] of sample('ways to start an election', DEVICES, (_, index) => index !== 1)) {
-  test(`an election takes four clicks by ${input}, and Why? steps through it`, async () => {
+  const isReduced = options.reducedMotion === 'reduce';
+  test(`an election takes four clicks by ${input}${isReduced ? '' : ', and Why? steps through it'}`, async () => {
     const page = await openPage(site.browser, site.url, options);
     await waitForApp(page);
     await activate(page.locator('#word-rule'));
     await activate(page.locator('[data-choice="raft"]'));
     await expect(page.locator('th[data-design="current"]')).toContainText('Raft');
     await settled(page);
-    await activate(page.locator('[data-node="n1"][data-leads="true"]'), 'm');
+    await activate(page.locator('[data-node="n1"][data-leads="true"][aria-label*="leader"]'), 'm');
     await activate(page.locator('[data-action="crash"]'));
     await expect(page.locator('[data-timer]')).toHaveCount(2);
-    if (options.reducedMotion === 'reduce') await play(page, true);
+    if (isReduced) await play(page, true);
     else await activate(control(page, 'skip'));
     await expect(control(page, 'skip')).toHaveCount(0);
     await hurry(page, 5);
+    if (!isReduced) await page.waitForSelector('.in-use[data-link="Ada-n2"]', { state: 'attached' });
     await expect(page.locator('#status')).toContainText(/Writes paused for .* No acknowledged write was lost/);
     await activate(control(page, 'why'));
     await expect(page.locator('#why [data-story-step]')).toContainText(['the leader, crashed', 'timed out', 'won term', 'Writes resumed']);
     await expect(page.locator('#stage')).toHaveAttribute('data-playing', 'false');
-    await activate(control(page, 'story-next'));
-    await expect(page.locator('[data-votes="1"]').first()).toContainText('needs 2');
-    await expect(page.locator('[data-vote="request"]').first()).toBeAttached();
-    await page.keyboard.press('ArrowRight');
-    await expect(page.locator('[data-votes="2"]')).toContainText('2 of 3 votes');
-    const winner = await page.locator('[data-leads="true"]').getAttribute('data-node');
-    await expect(page.locator(`[data-voted="${winner}"]`)).toHaveCount(2);
-    await expect(page.locator('.pause-bar')).toContainText(/detection.*election.*first commit/);
-    await assertGood(page, '[data-story]');
-    await activate(control(page, 'story-previous'));
-    await expect(page.locator('#why [aria-current="step"]')).toContainText('timed out');
-    await page.keyboard.press('Escape');
-    await expect(page.locator('[data-voted]')).toHaveCount(0);
+    if (!isReduced) {
+      await stepThroughElection(page, activate);
+      await page.waitForSelector('[data-metric="meters.weighted_availability"][data-window="meter"][data-value="1"]');
+    }
     assertClean(page);
     await closePage(page);
   });

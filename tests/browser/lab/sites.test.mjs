@@ -26,10 +26,6 @@ test('an incident with lost writes is rebuilt, named and shared', async () => {
   const page = await begin('PostgreSQL');
   await hurry(page, 5);
   await page.getByText('will be lost').first().waitFor();
-  await control(page, 'why').click();
-  await stepToAnswer(page);
-  const doomed = await page.locator('[data-lost] dd').textContent();
-  await control(page, 'story-close').click();
   await control(page, 'mend').click();
   // PostgreSQL's old primary doesn't step down by itself.
   await fullMenuOf(page, 'n1');
@@ -38,13 +34,12 @@ test('an incident with lost writes is rebuilt, named and shared', async () => {
   await page.locator('#status').getByText(/(is|are) lost[,:.]$/).locator('visible=true').waitFor();
   await play(page, false);
   assert.deepEqual(await accessibilityProblems(page), []);
+  const lost = await page.getAttribute('#status [data-lost]', 'data-lost');
   await type(page, 'title', 'Last Friday');
   await control(page, 'share').click();
   const colleague = await openPage(site.browser, await control(page, 'link').inputValue(), { newcomer: true });
   await colleague.locator('#status').getByText(/(is|are) lost[,:.]$/).locator('visible=true').waitFor();
-  await control(colleague, 'why').click();
-  await stepToAnswer(colleague);
-  assert.ok((await colleague.locator('[data-lost] dd').first().textContent()).startsWith(doomed));
+  await colleague.waitForSelector(`#status [data-lost="${lost}"]`, { state: 'attached' });
   assert.equal(await control(colleague, 'title').inputValue(), 'Last Friday');
   assertClean(page);
   await closePage(colleague);

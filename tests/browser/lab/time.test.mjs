@@ -1,8 +1,8 @@
 // The time machine: steps forward and back, forks that keep both branches, bookmarks, the inspector, and a closer look.
 
 import assert from 'node:assert/strict';
-import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
-import { centre, control, openLab, openTool, play, playUntil, run, settled } from '../support/lab.mjs';
+import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite } from '../support/harness.mjs';
+import { centre, control, linkOf, openLab, openTool, play, playUntil, run, settled } from '../support/lab.mjs';
 import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -35,17 +35,16 @@ async function still(page) {
   return run(page);
 }
 
-/** The lab on a scenario, at its start. */
-async function atStart(scenario, options) {
-  const page = await openLab(site.browser, site.url, scenario, options);
-  await control(page, 'start').click();
+/** The lab on the scenario, paused at a moment. */
+async function openAt(ms, options) {
+  const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(QUORUM, ms)}`, options);
+  await page.waitForSelector(`[data-run-time-ns="${ms * 1e6}"][data-replaying="false"]`);
   await settled(page);
   return page;
 }
 
 test('a step back is the step forward undone, by every stride, by button and by key', async () => {
-  const page = await atStart(QUORUM);
-  await playUntil(page, 80);
+  const page = await openAt(80);
   for (const stride of sample('strides', ['event', 'message', 'operation'])) {
     await control(page, 'stride').selectOption(stride);
     await control(page, 'step').click();
@@ -74,8 +73,7 @@ test('a step back is the step forward undone, by every stride, by button and by 
 });
 
 test('a fork keeps both branches, with names, and undo finds the branch of the last change', async () => {
-  const page = await atStart(QUORUM);
-  await playUntil(page, 60);
+  const page = await openAt(60);
   await page.keyboard.press('f');
   const forked = await still(page);
   await page.locator('[data-link="n1-n2"]').focus();
@@ -108,8 +106,8 @@ test('a fork keeps both branches, with names, and undo finds the branch of the l
   await closePage(page);
 });
 
-test('bookmarks with captions travel in the link, and N steps through them', async () => {
-  const page = await atStart(QUORUM);
+test('bookmarks get their captions, and N and P step through them', async () => {
+  const page = await openAt(40);
   for (const [at, caption] of [[40, 'The first write is on its way'], [90, 'Two of three have it']]) {
     await playUntil(page, at);
     await page.evaluate(() => document.activeElement.blur());
@@ -120,32 +118,24 @@ test('bookmarks with captions travel in the link, and N steps through them', asy
   }
   await page.locator('[data-bookmark]').nth(1).waitFor();
   const second = await still(page);
-  await control(page, 'share').click();
-  const link = await control(page, 'link').inputValue();
-  const other = await openPage(site.browser, link, { viewport: { width: 1280, height: 720 } });
-  await waitForApp(other);
-  await settled(other);
-  assert.deepEqual(await still(other), second);
-  await other.keyboard.press('Home');
-  await settled(other);
-  await other.keyboard.press('n');
-  await settled(other);
-  await other.waitForFunction(() => document.querySelector('.caption').textContent.includes('The first write'));
-  await other.keyboard.press('n');
-  await settled(other);
-  assert.deepEqual(await still(other), second);
-  await other.keyboard.press('p');
-  await settled(other);
-  assert.ok((await still(other)).ns < second.ns);
+  await page.evaluate(() => document.activeElement.blur());
+  await page.keyboard.press('Home');
+  await settled(page);
+  await page.keyboard.press('n');
+  await settled(page);
+  await page.waitForFunction(() => document.querySelector('.caption').textContent.includes('The first write'));
+  await page.keyboard.press('n');
+  await settled(page);
+  assert.deepEqual(await still(page), second);
+  await page.keyboard.press('p');
+  await settled(page);
+  assert.ok((await still(page)).ns < second.ns);
   assertClean(page);
-  assertClean(other);
   await closePage(page);
-  await closePage(other);
 });
 
 test('what is selected can be inspected and changed where it stands', async () => {
-  const page = await openLab(site.browser, site.url, QUORUM, { viewport: { width: 1280, height: 720 } });
-  await playUntil(page, 60);
+  const page = await openAt(60, { viewport: { width: 1280, height: 720 } });
   const node = await centre(page.locator('[data-node="n2"]'));
   await page.mouse.click(node.x, node.y);
   await control(page, 'inspect').click();

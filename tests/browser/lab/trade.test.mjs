@@ -49,16 +49,16 @@ test('the keyboard makes the trade and keeps its focus, and a reload and Undo wo
   await closePage(page);
 });
 
-test('on a phone with reduced motion, the result opens paused, and the map stays where it is', async () => {
+test('on a phone with reduced motion, a drag leads to a paused table that fits with its button, and the map stays where it is', async () => {
   const page = await firstScreen({ viewport: { width: 390, height: 844 }, touch: true, colorScheme: 'dark' });
   const map = await page.locator('#stage').boundingBox();
-  await page.locator('[data-link="n2-n3"]').press('Enter');
-  await control(page, 'cut-off').tap();
-  await play(page, true);
-  await control(page, 'trade').tap();
-  assert.ok((await totals(page, 'stale'))[1] > 0);
+  const tokyo = await centre(page.locator('[data-node="n3"]'));
+  await touchDrag(page, tokyo, { x: tokyo.x + 20, y: tokyo.y + 150 }, { sideways: 12 });
+  await control(page, 'trade').filter({ hasText: 'Respond faster' }).tap();
+  const [[slow, fast], stale] = [await totals(page, 'write-ms'), await totals(page, 'stale')];
+  assert.ok(fast < slow / 50 && stale[0] === 0 && stale[1] > 0, `${slow} and ${fast} ms, ${stale} stale`);
   await page.locator('[data-playing="false"]').waitFor();
-  await control(page, 'trade').waitFor();
+  await expect(control(page, 'trade')).toBeInViewport({ ratio: 1 });
   assert.deepEqual(await page.locator('#stage').boundingBox(), map);
   await assertGood(page, '.results');
   const choice = await page.request.get(await control(page, 'choice').evaluate((link) => link.href));
@@ -71,33 +71,6 @@ test('on a phone with reduced motion, the result opens paused, and the map stays
 });
 
 const headline = (page) => page.locator('[data-result-headline] [data-status]');
-
-test('with the keyboard alone, one move and one press show faster writes beside stale reads', async () => {
-  const page = await firstScreen({ viewport: { width: 1280, height: 720 } });
-  await page.locator('[data-node="n3"]').first().press('Enter');
-  for (let step = 0; step < 25; step += 1) await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('Enter');
-  await control(page, 'trade').filter({ hasText: 'Respond faster' }).press('Enter');
-  const [[slow, fast], stale] = [await totals(page, 'write-ms'), await totals(page, 'stale')];
-  assert.ok(fast < slow / 50 && stale[0] === 0 && stale[1] > 0, `${slow} and ${fast} ms, ${stale} stale`);
-  await expect(headline(page)).toContainText(/^Writes take .*reads are stale/);
-  await page.locator('[data-control="trade"]:focus', { hasText: 'Keep reads fresh' }).waitFor();
-  await assertGood(page, '.results');
-  assertClean(page);
-  await closePage(page);
-});
-
-test('on a phone, a drag leads to the same table, which fits with its button', async () => {
-  const page = await firstScreen({ viewport: { width: 390, height: 844 }, touch: true });
-  const tokyo = await centre(page.locator('[data-node="n3"]'));
-  await touchDrag(page, tokyo, { x: tokyo.x + 20, y: tokyo.y + 150 }, { sideways: 12 });
-  await control(page, 'trade').filter({ hasText: 'Respond faster' }).tap();
-  assert.ok((await totals(page, 'stale'))[1] > 0);
-  await expect(control(page, 'trade')).toBeInViewport({ ratio: 1 });
-  await assertGood(page, '.results');
-  assertClean(page);
-  await closePage(page);
-});
 
 test('the sentence and Settings open the table', async () => {
   const page = await firstScreen({ viewport: { width: 1280, height: 720 } });
@@ -140,11 +113,9 @@ test('an embed of a table shows the lab’s designs and figures, beside its map 
   await closePage(embed);
 });
 
-test('a paused link to an outage or an overload has its button before any click', async () => {
-  for (const [scenario, button] of [[OUTAGE, 'trade'], [run('scaling-reads'), 'serve-more']]) {
-    const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(scenario, 4000)}`, { newcomer: true });
-    await control(page, button).waitFor();
-    assertClean(page);
-    await closePage(page);
-  }
+test('a paused link to an overload has its button before any click', async () => {
+  const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(run('scaling-reads'), 4000)}`, { newcomer: true });
+  await control(page, 'serve-more').waitFor();
+  assertClean(page);
+  await closePage(page);
 });

@@ -1,4 +1,5 @@
-// Watching one key: the four examples and their fixes, by mouse, by touch and by keyboard.
+// Watching one key: three examples and their fixes, by mouse, by touch and by keyboard.
+// All four examples are tested natively (src/lab/explain/watch/tests/stories.rs).
 
 import { assertClean, assertGood, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag } from '../support/lab.mjs';
@@ -14,10 +15,10 @@ const OFFER = '[data-control="watch-offer"]';
 
 /** Each click, with words of the caption that follows it. Choosing the example takes two more clicks. */
 const STORIES = {
-  'What if you read your own write?': [
-    [send('Chie', 'write'), 'Tokyo still has 1'],
-    [send('Chie', 'read'), 'Chie wrote 2, but then read 1'],
-    [OFFER, 'Chie read 2'],
+  'What if the quorums overlap?': [
+    [send('Ada', 'write'), 'Tokyo still has 1'],
+    [send('Chie', 'read'), 'London is in both'],
+    [OFFER, 'Chie read 1'],
   ],
   'What if a cache has the old value?': [
     [send('Bo', 'read'), 'now in Bo’s cache'],
@@ -29,11 +30,6 @@ const STORIES = {
     [send('Chie', 'write'), 'Ashburn has 2, but Tokyo has 3'],
     ['[data-control="mend"]', 'then overwritten'],
     [OFFER, 'kept as siblings'],
-  ],
-  'What if the quorums overlap?': [
-    [send('Ada', 'write'), 'Tokyo still has 1'],
-    [send('Chie', 'read'), 'London is in both'],
-    [OFFER, 'Chie read 1'],
   ],
 };
 

@@ -102,79 +102,62 @@ test('a button ends a pause, and a long list of steps unfolds and is replayed', 
   await closePage(page);
 });
 
-test('on the first screen, Raft and its clients recover from the crash of the leader', async () => {
-  const page = await openPage(site.browser, site.url, { viewport: { width: 1280, height: 720 }, newcomer: true, reducedMotion: 'no-preference' });
-  await waitForApp(page);
-  await hurry(page, 5);
-  await page.click('#word-rule');
-  await page.click('[data-choice="raft"]');
-  await page.locator('[data-node="n1"][data-leads="true"][aria-label*="leader"]').press('m');
-  await page.click('[data-action="crash"]');
-  await page.waitForSelector('.in-use[data-link="Ada-n2"]', { state: 'attached' });
-  await page.waitForSelector('[data-metric="meters.weighted_availability"][data-window="meter"][data-value="1"]');
-  await says(page, /Writes paused for/);
+/** The open stepper shows its key on the map, with `value` among the tiles. Done removes it and returns to the run `before`. */
+async function expectKeyUntilDone(page, value, before) {
+  await expect(page.locator('[data-held]')).toHaveCount(3);
+  await expect(page.locator(value)).toHaveCount(1);
+  await expect(page.locator('#stage [data-arrow]')).not.toHaveCount(0);
+  await expect(control(page, 'watch-done')).toHaveCount(0);
+  await control(page, 'story-close').click();
+  await page.waitForSelector(`[data-run-hash="${before.hash}"]`);
+  await expect(page.locator('[data-held], #stage [data-arrow], .step-number')).toHaveCount(0);
+}
+
+async function explainStaleRead(page) {
+  await says(page, /reads are stale/);
+  const before = await run(page);
+  assert.deepEqual(await askWhy(page), ['fault', 'plain', 'stale']);
+  assert.match(await page.innerText('.step-headline'), /^Linearizability is violated/);
+  await expect(page.locator('#why [data-bar] .number')).toHaveText(['1', '2', '3']);
+  await expect(page.locator('#stage .step-number')).toHaveText(['3', '2', '1']);
+  await assertGood(page, '#why');
+  await expectKeyUntilDone(page, '.client.stale [data-look="old"]', before);
+}
+
+test('a stale read shows three numbered bars and its key on the map, and its violated guarantee goes to the witness', async () => {
+  const page = await open(STALE, { colorScheme: 'dark' });
+  await explainStaleRead(page);
+  await control(page, 'open-clients').click();
+  assert.equal((await askWhy(page, '[data-verdict="linearizable"]')).at(-1), 'stale');
+  assert.ok((await run(page)).ns < 7_000_000_000n);
+  await control(page, 'story-close').click();
+  await page.waitForSelector('[data-run-time-ns="7000000000"]');
   assertClean(page);
   await closePage(page);
 });
 
-test('a stale read shows three numbered bars, and the same numbers on the map, also in an embed', async () => {
-  for (const route of ['lab', 'embed']) {
-    const page = await open(STALE, { colorScheme: 'dark' }, route);
-    await says(page, /reads are stale/);
-    assert.deepEqual(await askWhy(page), ['fault', 'plain', 'stale']);
-    assert.match(await page.innerText('.step-headline'), /^Linearizability is violated/);
-    await expect(page.locator('#why [data-bar] .number')).toHaveText(['1', '2', '3']);
-    await expect(page.locator('#stage .step-number')).toHaveText(['3', '2', '1']);
-    await assertGood(page, '#why');
-    await control(page, 'story-close').click();
-    await expect(page.locator('.step-number')).toHaveCount(0);
-    assertClean(page);
-    await closePage(page);
-  }
+test('an embed explains a stale read in the same way', async () => {
+  const page = await open(STALE, { colorScheme: 'dark' }, 'embed');
+  await explainStaleRead(page);
+  assertClean(page);
+  await closePage(page);
 });
 
-test('the steps of a stale read and of a lost write show their key on the map, until Done', async () => {
-  const cases = [[STALE, '.client.stale [data-look="old"]'], [LOST, '[data-held="n1"] [data-look="overwritten"]']];
-  for (const [text, value] of cases) {
-    const page = await open(text);
-    const before = await run(page);
-    await askWhy(page);
-    await expect(page.locator('[data-held]')).toHaveCount(3);
-    await expect(page.locator(value)).toHaveCount(1);
-    await expect(page.locator('#stage [data-arrow]')).not.toHaveCount(0);
-    await expect(control(page, 'watch-done')).toHaveCount(0);
-    await control(page, 'story-close').click();
-    await page.waitForSelector(`[data-run-hash="${before.hash}"]`);
-    await expect(page.locator('[data-held], #stage [data-arrow]')).toHaveCount(0);
-    assertClean(page);
-    await closePage(page);
-  }
-});
-
-test('lost writes are replayed with a design that loses none', async () => {
+test('lost writes are listed and shown on the map, and replayed with a design that loses none', async () => {
   const page = await open(LOST, { reducedMotion: 'no-preference' });
   await says(page, /writes are lost/);
   const lost = await page.getAttribute('[data-lost]', 'data-lost');
+  const before = await run(page);
   await askWhy(page);
   assert.equal(await page.getAttribute('#why [data-lost]', 'data-lost'), lost);
-  await control(page, 'story-close').click();
+  await expect(page.locator('#why [data-lost] dd').first()).toHaveText(/\d/);
+  await expectKeyUntilDone(page, '[data-held="n1"] [data-look="overwritten"]', before);
   await page.locator('[data-trade-details]', { hasText: `lost writes fall from ${lost} to 0` }).waitFor();
   await page.getByRole('button', { name: 'Keep every write' }).click();
   await page.locator('[data-designs="counting"]').waitFor();
   await hurry(page, 5);
   await page.locator('[data-designs="final"]').waitFor();
   assert.equal(await page.locator('[data-lost]').count(), 0);
-  assertClean(page);
-  await closePage(page);
-});
-
-test('a violated guarantee goes to the moment of its witness, and Done returns', async () => {
-  const page = await open(STALE, { newcomer: false });
-  await control(page, 'open-clients').click();
-  assert.equal((await askWhy(page, '[data-verdict="linearizable"]')).at(-1), 'stale');
-  assert.ok((await run(page)).ns < 7_000_000_000n);
-  await control(page, 'story-close').click();
-  await page.waitForSelector('[data-run-time-ns="7000000000"]');
   assertClean(page);
   await closePage(page);
 });

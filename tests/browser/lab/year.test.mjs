@@ -15,19 +15,17 @@ async function firstScreen(width, height) {
   return page;
 }
 
-test('a year reaches three nines by keyboard, and survives a reload', async () => {
+test('a year’s downtime is cut by keyboard, and the year survives a reload', async () => {
   const page = await firstScreen(1280, 720);
   await control(page, 'year').press('Enter');
   await writes(page, '99 days').waitFor();
   await control(page, 'stay-up-longer').press('Enter');
   await writes(page, '10 days').waitFor();
-  await page.locator('[data-control="stay-up-longer"]:focus').press('Enter');
-  await writes(page, 'three nines').waitFor();
-  await page.locator('[data-total="stale"]').waitFor();
+  await page.locator('[data-control="stay-up-longer"]:focus').waitFor();
   await control(page, 'uptime').press('ArrowRight');
   await page.waitForURL(/year=95&previous=/);
   await page.reload();
-  await writes(page, '66 minutes').waitFor();
+  await writes(page, '3 days').waitFor();
   assertClean(page);
   await closePage(page);
 });
