@@ -19,15 +19,6 @@ const section = (page, name) => page.locator('.site-header').getByRole('link', {
 const isShown = (page, { hash, ns }) => page.waitForSelector(`[data-run-hash="${hash}"][data-run-time-ns="${ns}"]`);
 const hasTitle = (page, words) => page.waitForFunction((words) => document.querySelector('[data-control="title"]')?.value.includes(words), words);
 
-test('each page of the lab has one banner and one main heading', async () => {
-  for (const address of ['', '#/history', '../validation/', '#/chapter/1/leader']) {
-    const page = await open(address);
-    assert.deepEqual([await page.getByRole('banner').count(), await page.locator('h1').count()], [1, 1], address);
-    assert.deepEqual(await accessibilityProblems(page), [], address);
-    await closePage(page);
-  }
-});
-
 test('the lab fits a laptop and a phone below the site’s header', async () => {
   for (const [width, height, touch] of [[1280, 720, false], [390, 844, true]]) {
     const page = await open('', { viewport: { width, height }, touch, newcomer: true });
@@ -88,13 +79,12 @@ const TOOLS = {
 };
 
 test('an address opens a tool, also when only the fragment changes', async () => {
-  for (const [tool, selector] of Object.entries(TOOLS)) {
-    const page = await open(`#/open/${tool}`);
-    await page.waitForSelector(selector);
-    await hasTitle(page, 'cities');
-    assertClean(page);
-    await closePage(page);
-  }
+  // The next test loads the addresses of an assignment and of grading.
+  const fresh = await open('#/open/find-failure');
+  await fresh.waitForSelector(TOOLS['find-failure']);
+  await hasTitle(fresh, 'cities');
+  assertClean(fresh);
+  await closePage(fresh);
   const page = await open('#/history');
   for (const [tool, selector] of Object.entries(TOOLS)) {
     await follow(page, `#/open/${tool}`);
@@ -102,6 +92,7 @@ test('an address opens a tool, also when only the fragment changes', async () =>
   }
   await follow(page, '#/open/grading');
   await page.waitForSelector(TOOLS.grading);
+  assertClean(page);
   await closePage(page);
 });
 

@@ -155,7 +155,7 @@ test('what is being typed stays while the run plays', async () => {
   await page.keyboard.press('f');
   await fullMenuOf(page, 'n1');
   await play(page, true);
-  const fields = [[page.locator('.menu [data-place="x"]'), '-120'], [page.locator('[data-branch="1"] input'), 'another'], [control(page, 'base_ms'), '7']];
+  const fields = [[page.locator('.menu [data-place="x"]'), '-9'], [page.locator('[data-branch="1"] input'), 'ab'], [control(page, 'base_ms'), '7']];
   for (const [field, text] of fields) {
     if (text === '7') await openSettings(page);
     await field.focus();
@@ -169,7 +169,7 @@ test('what is being typed stays while the run plays', async () => {
     await redrawn(page);
     assert.equal(await field.inputValue(), text, 'as it is now');
     // The open menu may cover the tabs.
-    if (text === '-120') await page.locator('.menu [aria-label="Close"]').click();
+    if (text === '-9') await page.locator('.menu [aria-label="Close"]').click();
   }
   assertClean(page);
   await closePage(page);

@@ -23,8 +23,8 @@ test('each menu changes its phrase, and the sentence stays on one line', async (
   const page = await open();
   assert.equal((await sentence(page).innerText()).trim(), '3 nodes on three continents, synchronous replication, no sharding.');
   for (const [word, choice, phrase] of [
-    ['sharding', 'ring', 'hash ring sharding with 2'], ['machines', '32', '32 nodes'], ['rule', 'quorum', 'leaderless (majority quorums),'],
-    ['sharding', 'bounded', 'bounded-load hashing with 3'], ['places', 'europe', 'across Europe,'],
+    ['sharding', 'ring', 'hash ring sharding with 2'], ['rule', 'quorum', 'leaderless (majority quorums),'],
+    ['sharding', 'bounded', 'bounded-load hashing with 3'], ['machines', '32', '32 nodes'], ['places', 'europe', 'across Europe,'],
   ]) {
     await page.click(`#word-${word}`);
     if (choice === 'bounded') await page.click('[data-control="more-choices"]');
@@ -38,7 +38,7 @@ test('each menu changes its phrase, and the sentence stays on one line', async (
   await closePage(page);
 });
 
-test('a menu floats over the map, and a click outside only closes it', async () => {
+test('a menu floats over the map, a click outside only closes it, and the keyboard opens it at its chosen entry and chooses another', async () => {
   const page = await open();
   const [stage, { hash }] = [await page.locator('#stage').boundingBox(), await run(page)];
   await page.click('#word-rule');
@@ -51,12 +51,7 @@ test('a menu floats over the map, and a click outside only closes it', async () 
   await page.mouse.click(play.x, play.y);
   await menu(page).waitFor({ state: 'detached' });
   assert.deepEqual([(await run(page)).hash, (await run(page)).playing], [hash, false]);
-  assertClean(page);
-  await closePage(page);
-});
 
-test('the keyboard opens a menu at its chosen entry, chooses another, and closes it', async () => {
-  const page = await open();
   await page.locator('#word-rule').press('Enter');
   await focused(page, '[data-choice="synchronous"]');
   await page.keyboard.press('Escape');

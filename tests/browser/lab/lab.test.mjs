@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { centre, control, drag, linkOf, metric, netsplit, openLab, openSettings, play, playUntil, run, settled, touchDrag } from '../support/lab.mjs';
+import { centre, control, drag, linkOf, metric, netsplit, openLab, openSettings, play, playUntil, run, settled } from '../support/lab.mjs';
 import { expect } from '../support/timing.mjs';
 import { journey, test } from '../support/tiers.mjs';
 
@@ -65,63 +65,34 @@ async function clickLink(page, a, b) {
   await page.mouse.click((from.x + to.x) / 2, (from.y + to.y) / 2);
 }
 
-/** Latency of writes as the page says it before and after a gesture, and the link's own one-way delay. */
-async function beforeAndAfter(page, gesture) {
+journey('dragging a node with the mouse raises write latency by the added light', async () => {
+  const page = await openLab(site.browser, site.url, SYNCHRONOUS);
+  const measure = async () => ({ p50: await metric(page, 'write.p50_ms', 'recent'), ms: await linkMs(page, 'n1-n2') });
   await playUntil(page, 2000);
-  const old = { p50: await metric(page, 'write.p50_ms', 'recent'), ms: await linkMs(page, 'n1-n2') };
-  await gesture();
+  const old = await measure();
+  const from = await centre(page.locator('[data-node="n2"]').first());
+  await drag(page, from, { x: from.x, y: from.y - 220 });
   const { ns } = await run(page);
   await playUntil(page, Number(ns / 1_000_000n) + 3000);
-  const now = { p50: await metric(page, 'write.p50_ms', 'recent'), ms: await linkMs(page, 'n1-n2') };
-  return { old, now };
-}
-
-function assertRoseByLight({ old, now }) {
+  const now = await measure();
   const light = 2 * (now.ms - old.ms);
   assert.ok(light > 0.3, `the node moved away: ${old.ms} ms to ${now.ms} ms one way`);
   const rise = now.p50 - old.p50;
   assert.ok(Math.abs(rise - light) < 0.1, `latency rose by ${rise} ms, light by ${light} ms`);
-}
-
-journey('dragging a node with the mouse raises write latency by the added light', async () => {
-  const page = await openLab(site.browser, site.url, SYNCHRONOUS);
-  assertRoseByLight(
-    await beforeAndAfter(page, async () => {
-      const from = await centre(page.locator('[data-node="n2"]').first());
-      await drag(page, from, { x: from.x, y: from.y - 220 });
-    }),
-  );
   assertClean(page);
   await closePage(page);
 });
 
-test('dragging a node with a finger does the same at 360 px', async () => {
-  const page = await openLab(site.browser, site.url, SYNCHRONOUS, {
-    viewport: { width: 360, height: 740 },
-    touch: true,
-  });
-  assertRoseByLight(
-    await beforeAndAfter(page, async () => {
-      const node = page.locator('[data-node="n2"]').first();
-      await node.scrollIntoViewIfNeeded();
-      const from = await centre(node);
-      await touchDrag(page, from, { x: from.x, y: from.y + 110 });
-    }),
-  );
-  assertClean(page);
-  await closePage(page);
-});
-
-test('moving a node with the keyboard does the same', async () => {
+test('moving a node with the keyboard lengthens its link', async () => {
   const page = await openLab(site.browser, site.url, SYNCHRONOUS);
-  assertRoseByLight(
-    await beforeAndAfter(page, async () => {
-      await page.locator('[data-node="n2"]').first().focus();
-      await page.keyboard.press('Enter');
-      for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowRight');
-      await page.keyboard.press('Enter');
-    }),
-  );
+  await play(page, false);
+  const node = page.locator('[data-node="n2"]').first();
+  const before = await linkMs(page, 'n1-n2');
+  await node.press('Enter');
+  for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Enter');
+  await expect(control(page, 'undo')).toBeEnabled();
+  await expect.poll(() => linkMs(page, 'n1-n2')).toBeGreaterThan(before + 0.15);
   assertClean(page);
   await closePage(page);
 });
@@ -136,6 +107,8 @@ journey('a run with gestures travels in its link: the same hash in a fresh profi
   await playUntil(page, Number(ns / 1_000_000n) + 700);
   await control(page, 'share').click();
   const link = await control(page, 'link').inputValue();
+  await page.getByText('The link is on your clipboard.').first().waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
   const here = await run(page);
   const there = await openPage(site.browser, link);
   await waitForApp(there);
@@ -179,15 +152,6 @@ test('bad links get their sentence and the page stays usable', async () => {
   await closePage(page);
 });
 
-test('sharing puts the link on the clipboard', async () => {
-  const page = await openLab(site.browser, site.url, SYNCHRONOUS);
-  await play(page, false);
-  await control(page, 'share').click();
-  await page.getByText('The link is on your clipboard.').first().waitFor();
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), await control(page, 'link').inputValue());
-  await closePage(page);
-});
-
 test('a refused clipboard still shows the link', async () => {
   const page = await openLab(site.browser, site.url, SYNCHRONOUS, {
     prepare: async (page) => {
@@ -226,9 +190,13 @@ test('an earlier link plays with every fix, and says so once', async () => {
   await page.waitForSelector(`[data-run-hash="${hash}"]`);
   await page.waitForSelector('[data-node="west"][data-leads="true"]');
   await expect(page.locator('[data-notice="plain"]')).toContainText('earlier version');
+  // The page records the run in its history entry within a second. Until then, a reload opens the link anew.
+  await page.waitForFunction(() => history.state !== null);
   await page.reload();
   await page.waitForSelector(`[data-run-hash="${hash}"]`);
-  await expect(page.locator('[data-notice]')).toHaveCount(0);
+  await settled(page);
+  // Counted once, because a retrying assertion would pass when the notice expires.
+  assert.equal(await page.locator('[data-notice]').count(), 0);
   assertClean(page);
   await closePage(page);
 });

@@ -3,8 +3,9 @@
 import assert from 'node:assert/strict';
 
 import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
-import { PANELS, centre, control, drag, openFirstExample, openPresent, openTool, play, playUntil, settled } from '../support/lab.mjs';
+import { PANELS, centre, control, drag, linkOf, openPresent, openTool, play, settled } from '../support/lab.mjs';
 import { sample, test } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
 
 const site = useSite();
 
@@ -23,6 +24,7 @@ test('a first visitor meets the sentence, the map, three meters, five tabs, and 
   assert.equal(await page.locator('.headline .choose').count(), 4);
   assert.equal(await page.locator('[data-meter]').count(), 3);
   assert.deepEqual(await page.locator('.tabs button').allInnerTexts(), ['State', 'Timeline', 'Results', 'Compare', 'Settings']);
+  assert.equal(await page.locator('[data-violated]').count(), 0);
   const pressed = await page.locator('#app').locator('a[href], button:not(.tabs *), select, input, summary, [tabindex="0"]').evaluateAll((elements) =>
     elements.filter((element) => element.checkVisibility()).map((element) => element.dataset.control ?? element.id));
   assert.ok(pressed.length <= 19, `${pressed.length} things: ${pressed.join(', ')}`);
@@ -39,9 +41,11 @@ const overlap = (a, b) =>
 
 test('every panel opens between the map and its tab, covers nothing, and scales with the screen', async () => {
   const sizes = [];
+  const page = await open();
+  await play(page, false);
   for (const [width, height] of [[1280, 720], [1920, 1080]]) {
-    const page = await open({ viewport: { width, height } });
-    await play(page, false);
+    await page.setViewportSize({ width, height });
+    await settled(page);
     const meters = await box(page, '.meter-list');
     // The table of all modes opens beside the map instead, which all-modes.test.mjs checks.
     for (const name of sample('panels', PANELS.filter((one) => one !== 'modes'), (one) => ['inside', 'spacetime', 'setup'].includes(one))) {
@@ -58,13 +62,13 @@ test('every panel opens between the map and its tab, covers nothing, and scales 
     sizes.push(await page.locator('[data-view] label').first().evaluate((label) => parseFloat(getComputedStyle(label).fontSize)));
     await control(page, 'open-setup').click();
     await page.waitForSelector('#panel', { state: 'detached' });
-    assertClean(page);
-    await closePage(page);
   }
   assert.ok(Math.abs(sizes[1] / sizes[0] - 1.5) < 0.01, String(sizes));
+  assertClean(page);
+  await closePage(page);
 });
 
-test('a panel is dragged taller, keeps its height after a reload, and can replace the map', async () => {
+test('a reload keeps a panel’s dragged height and all controls, the controls can be hidden again, and the panel can replace the map', async () => {
   const page = await open({ viewport: { width: 1280, height: 720 } });
   await play(page, false);
   await openTool(page, 'events');
@@ -73,8 +77,13 @@ test('a panel is dragged taller, keeps its height after a reload, and can replac
   await settled(page);
   const taller = await box(page, '#panel');
   assert.ok(Math.abs(taller.height - before.height - 80) < 10, JSON.stringify([before, taller]));
+  await control(page, 'tools').click();
+  for (const name of ['step', 'speed', 'closer']) await control(page, name).waitFor();
   await page.reload();
   await waitForApp(page);
+  await control(page, 'step').waitFor();
+  await control(page, 'tools').click();
+  await control(page, 'step').waitFor({ state: 'detached' });
   await openTool(page, 'events');
   assert.equal((await box(page, '#panel')).height, taller.height);
   for (let step = 0; step < 3; step++) await control(page, 'panel-height').press('ArrowUp');
@@ -98,26 +107,20 @@ test('a notice covers neither the map nor the headline', async () => {
   }
 });
 
+const STALE_READS = `
+keys = 1
+protocol = { name = "primary-backup", acks = 0, reads = "any" }
+nodes = [{ name = "n1" }, { name = "n2", x_km = 3000 }]
+clients = [{ name = "c1", home = "n1", mix = { write = 1 }, pace = { kind = "closed", think_ms = 9 } },
+  { name = "c2", home = "n2", x_km = 3000, mix = { read = 1 }, pace = { kind = "closed", think_ms = 7 } }]`;
+
 test('the Results tab counts the violated guarantees', async () => {
-  const page = await openFirstExample(site.browser, site.url);
-  assert.equal(await page.locator('[data-violated]').count(), 0);
-  await control(page, 'example').selectOption({ label: 'What if you read your own write?' });
+  const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(STALE_READS, 100)}`);
+  await page.waitForSelector('[data-run-time-ns="100000000"][data-replaying="false"]');
   await settled(page);
-  await playUntil(page, 9000);
   const count = Number(await page.locator('[data-violated]').getAttribute('data-violated'));
   await openTool(page, 'clients');
   assert.equal(await page.locator('[data-verdict][data-state="broken"]').count(), count);
-  await closePage(page);
-});
-
-test('all controls can be shown, stay after a reload, and can be hidden again', async () => {
-  const page = await open();
-  await control(page, 'tools').click();
-  for (const name of ['step', 'speed', 'closer']) await control(page, name).waitFor();
-  await page.reload();
-  await control(page, 'step').waitFor();
-  await control(page, 'tools').click();
-  await control(page, 'step').waitFor({ state: 'detached' });
   await closePage(page);
 });
 
@@ -150,12 +153,15 @@ for (const [name, width, height, touch] of sample('unusual screens', [
 }
 
 test('a phone and a page enlarged four times scroll one way only', async () => {
+  const page = await open({ viewport: { width: 390, height: 844 }, touch: true });
+  await play(page, false);
   for (const viewport of [{ width: 390, height: 844 }, { width: 320, height: 180 }]) {
-    const page = await open({ viewport, touch: true });
-    await play(page, false);
-    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), viewport.width);
+    await page.setViewportSize(viewport);
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
     await openTool(page, 'setup');
     assert.deepEqual(await overlappingTexts(page), []);
-    await closePage(page);
+    await control(page, 'open-setup').press('Enter');
+    await page.waitForSelector('#panel', { state: 'detached' });
   }
+  await closePage(page);
 });

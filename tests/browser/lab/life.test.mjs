@@ -58,10 +58,10 @@ test('the run goes on when its tab is shown again', async () => {
 
 test('a guided run that is played is kept beside those that another tab has kept', async () => {
   const page = await openPage(site.browser, `${site.url}#/chapter/1/a-year-in-a-minute`);
-  const other = await openBeside(page, site.url);
+  await page.locator('[data-lesson]').waitFor();
+  const other = await openBeside(page, `${site.server.url}teach/`);
   await other.evaluate(() => localStorage.setItem('netsplit.played', 'news'));
   await other.close();
-  await page.locator('[data-lesson]').waitFor();
   await hurry(page, 5);
   // Presses whatever leads on, until the scene is over.
   await page.waitForFunction(
@@ -91,14 +91,21 @@ test('two tabs keep one list of runs', async () => {
   await closePage(page);
 });
 
-/** How a worker can fail to come: what of it, and what is answered. */
 const MODULE = /netsplit-lab-page_bg/;
 const block = (route) => route.abort();
+/** How a worker can fail to come: what of it, and what is answered. The journey below blocks it. */
 const MISSING = {
-  blocked: [MODULE, block],
   'not found': [/worker\.js/, (route) => route.fulfill({ status: 404, body: '' })],
   'never answered': [MODULE, () => {}],
 };
+
+/** Opens the small run at 200 ms. With `prepare`, the page is not reused, so its routes reach no other test. */
+async function openPlayed(view, prepare) {
+  const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(SMALL, 200)}${view}`, { prepare });
+  await waitForApp(page);
+  await page.waitForSelector('[data-run-time-ns="200000000"][data-replaying="false"]');
+  return page;
+}
 
 async function tryAgain(page) {
   await page.context().unrouteAll();
@@ -110,9 +117,8 @@ for (const [how, missing] of Object.entries(MISSING)) {
     const prepare = async (page) => {
       if (how === 'never answered') await page.clock.install();
     };
-    const page = await openLab(site.browser, site.url, SMALL, { prepare });
+    const page = await openPlayed('', prepare);
     await page.context().route(...missing);
-    await playUntil(page, 200);
     await openTool(page, 'models');
     await page.locator('.models[data-busy="true"]').or(control(page, 'try-again')).first().waitFor();
     if (how === 'never answered') {
@@ -132,9 +138,7 @@ for (const [how, missing] of Object.entries(MISSING)) {
 
 journey('whatever needs the worker is done when it comes at last', async () => {
   // The link skips the Compare tab's first view, which would start a worker.
-  const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(SMALL)}?tab=runs`, { prepare: () => {} });
-  await waitForApp(page);
-  await playUntil(page, 200);
+  const page = await openPlayed('?tab=runs', () => {});
   const lose = async (begin, idle) => {
     await page.context().route(MODULE, block);
     await begin();
