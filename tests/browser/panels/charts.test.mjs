@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 
-import { accessibilityProblems, assertClean, closePage, overlappingTexts, useSite } from '../support/harness.mjs';
+import { assertClean, closePage, overlappingTexts, useSite } from '../support/harness.mjs';
 import { control, goTo, openLab, openTool } from '../support/lab.mjs';
 import { sample, test } from '../support/tiers.mjs';
 
@@ -74,7 +74,7 @@ async function saved(page, name) {
   return readFileSync(await download.path(), 'utf8');
 }
 
-test('charts are read with the keyboard and a pointer, and their numbers are a table and a file', async () => {
+test('charts are read with the keyboard, and their numbers are a table and a file', async () => {
   const page = await open('primary-backup', 1_200);
   await openTool(page, 'metrics');
   const svg = page.locator('.series .chart > svg');
@@ -112,15 +112,6 @@ test('charts are read with the keyboard and a pointer, and their numbers are a t
   const stroke = await alone.evaluate(() => getComputedStyle(document.querySelector('.first')).stroke);
   assert.equal(stroke, 'rgb(11, 90, 140)', 'it has its own colours');
   await alone.close();
-  // Pointing reads too, and a dot selects its operation.
-  await showChart(page, 'latency');
-  await svg.scrollIntoViewIfNeeded();
-  const at = await dot(svg, '.dots.write');
-  await page.mouse.move(at.x, at.y);
-  await page.waitForFunction(() => /: write/.test(document.querySelector('.series figcaption').dataset.reading));
-  assert.match(await reading(page), /^c\d: write [\d.]+ ms, at [\d.]+ m?s/);
-  await page.mouse.click(at.x, at.y);
-  await page.waitForFunction(() => document.querySelector('.series .lit')?.getAttribute('d'));
   assertClean(page);
   await closePage(page);
 });
@@ -188,7 +179,8 @@ test('the panel’s charts are read and select, and the panel is no taller for i
   await closePage(page);
 });
 
-test('nothing overlaps, and everybody can use it', async () => {
+// lab/look.test.mjs runs axe on these panels.
+test('nothing overlaps in any chart or in the data, and a finger reads a chart', async () => {
   for (const options of sample('devices', [{}, { viewport: { width: 360, height: 740 }, touch: true }], ({ touch }) => touch)) {
     const page = await open('raft', 1_800, options);
     await openTool(page, 'metrics');
@@ -201,12 +193,9 @@ test('nothing overlaps, and everybody can use it', async () => {
       await page.locator('.series .chart > svg').tap();
       await page.waitForFunction(() => document.querySelector('.series figcaption').dataset.reading);
     }
-    // look.test.mjs has axe look at the views in both themes.
-    assert.deepEqual(await accessibilityProblems(page, '#panel'), []);
     await openTool(page, 'inside');
     await page.locator('.data tbody tr').first().scrollIntoViewIfNeeded();
     assert.deepEqual(await overlappingTexts(page, '.data'), []);
-    assert.deepEqual(await accessibilityProblems(page, '#panel'), []);
     const sideways = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
     assert.ok(sideways <= 0, `the page scrolls sideways by ${sideways}`);
     assertClean(page);

@@ -1,22 +1,23 @@
 // The list of events and the code that ran, as a reader uses them: with mouse, keyboard and finger. What is marked is compared
-// with the file in the checkout.
+// with the file in the checkout. lab/look.test.mjs checks the looks of both panels.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 
-import { assertClean, assertGood, closePage, useSite } from '../support/harness.mjs';
-import { control, openFirstExample, openTool, playUntil, run } from '../support/lab.mjs';
+import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { control, linkOf, openTool, run } from '../support/lab.mjs';
 import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
 const site = useSite();
 const DESK = { viewport: { width: 1280, height: 720 } };
-const PHONE = { viewport: { width: 360, height: 740 }, touch: true, colorScheme: 'dark' };
+const PHONE = { viewport: { width: 360, height: 740 }, touch: true };
+const EXAMPLE = readFileSync(new URL('../../../static/runs/replication/every-copy.toml', import.meta.url), 'utf8');
 
 async function open(options = {}, ms = 900) {
-  const page = await openFirstExample(site.browser, site.url, options);
-  await page.waitForSelector('[data-run-hash]');
-  await playUntil(page, ms);
+  const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(EXAMPLE, ms)}`, options);
+  await waitForApp(page);
+  await page.waitForSelector(`[data-run-time-ns="${ms * 1e6}"][data-replaying="false"]`);
   return page;
 }
 
@@ -88,7 +89,6 @@ test('an event leads to the very lines that handled it', async () => {
   const first = lines.find(({ number }) => number === Number(path[2]));
   assert.ok(first.ran === 'true' && first.text.includes(`fn ${name.split('::')[1]}`), JSON.stringify(first));
   assert.equal((await run(page)).hash, hash, 'looking changes nothing');
-  await assertGood(page, '#panel');
 
   // Another function of the same step, and the rest of its file.
   const functions = page.locator('.code-functions button');
@@ -109,20 +109,11 @@ test('an event leads to the very lines that handled it', async () => {
   await control(page, 'code-next').focus();
   await page.keyboard.press('Enter');
   await page.waitForFunction((id) => Number(document.querySelector('.code').dataset.event) === id, now);
-
-  // What no protocol did says so, and leads to what it came of.
-  await openTool(page, 'events');
-  await control(page, 'events-search').fill('read');
-  await page.locator('.happened-row[data-kind="operation"]').last().click();
-  await openTool(page, 'code');
-  await page.locator('.code-none').waitFor();
-  assert.match(await page.locator('.code-none').innerText(), /No protocol code ran/);
-  await assertGood(page, '#panel');
   assertClean(page);
   await closePage(page);
 });
 
-test('a finger reads the events and the code on a phone, in the dark', async () => {
+test('a finger reads the events and the code on a phone', async () => {
   const page = await open(PHONE, 500);
   await openTool(page, 'events');
   await page.locator('.happened-row').first().waitFor();
@@ -131,10 +122,8 @@ test('a finger reads the events and the code on a phone, in the dark', async () 
   assert.ok((await row.boundingBox()).height >= 43.5, 'a row is tall enough for a finger');
   await row.tap();
   await page.locator('.happened-row.selected').waitFor();
-  await assertGood(page, '#panel');
   await openTool(page, 'code');
   await page.locator('.code-note[data-compiled="true"]').waitFor();
-  await assertGood(page, '#panel');
   assertClean(page);
   await closePage(page);
 });

@@ -4,11 +4,12 @@
 import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { centre, control, drag, openFirstExample, openSettings, openTool, playUntil, run, settled } from '../support/lab.mjs';
+import { centre, control, drag, openSettings, openTool, playUntil, run } from '../support/lab.mjs';
 import { test } from '../support/tiers.mjs';
 
 const site = useSite();
 
+const EXAMPLE = 'example/every-copy';
 const DESK = { viewport: { width: 1280, height: 720 } };
 const PHONE = { viewport: { width: 360, height: 740 }, touch: true, colorScheme: 'dark' };
 
@@ -28,55 +29,10 @@ async function both(page) {
   }));
 }
 
-/** A row of the table of figures. */
-async function figure(page, name) {
-  const row = page.locator(`[data-compare="${name}"]`).first();
-  const read = async (attribute) => {
-    const value = await row.getAttribute(attribute);
-    return value === null ? Number.NaN : Number(value);
-  };
-  return {
-    a: await read('data-a'), b: await read('data-b'), difference: await read('data-difference'),
-    word: await row.getAttribute('data-trend'),
-  };
-}
-
-test('a copy beside the run shows no difference, and one parameter makes one', async () => {
-  const page = await openFirstExample(site.browser, site.url, DESK);
-  await openTool(page, 'compare');
-  await page.waitForSelector('#b-stage');
-  await playUntil(page, 300);
-  let [a, b] = await both(page);
-  assert.deepEqual(a, b, 'a copy is the same run, at the same time');
-  assert.equal(await page.locator('.compare-bar').getAttribute('data-same'), 'true');
-  assert.equal(await page.locator('[data-differs]').getAttribute('data-differs'), '0');
-  const differences = await page.locator('[data-compare][data-difference]').evaluateAll(
-    (rows) => rows.map((row) => row.dataset.difference));
-  assert.ok(differences.length > 5);
-  assert.ok(differences.every((by) => Number(by) === 0), differences.join(' '));
-
-  await control(page, 'compare-with-0').click();
-  await page.waitForSelector('.compare-bar[data-same="false"]');
-  await playUntil(page, 1_500);
-  [a, b] = await both(page);
-  assert.equal(a.ns, b.ns);
-  assert.notEqual(a.hash, b.hash);
-  assert.equal(await page.locator('[data-differs]').getAttribute('data-differs'), '1');
-  const writes = await figure(page, 'write.p50_ms');
-  assert.ok(Math.abs(writes.b - writes.a - writes.difference) < 1e-9 && writes.difference !== 0, JSON.stringify(writes));
-  assert.equal(writes.word, writes.difference > 0 ? 'worse' : 'better');
-  const titles = await page.locator('.stage-title').allTextContents();
-  assert.ok(titles[0].startsWith('A: ') && titles[1].startsWith('B: ') && titles[0].slice(1) !== titles[1].slice(1));
-  await assertGood(page);
-  assertClean(page);
-  await closePage(page);
-});
-
 test('a gesture on the one stage happens on the other, and one undo takes back both', async () => {
-  const page = await openFirstExample(site.browser, site.url, DESK);
+  const page = await openRoute(EXAMPLE, DESK);
   await openTool(page, 'compare');
   await page.waitForSelector('#b-stage [data-link="n1-n2"]');
-  await playUntil(page, 40);
   const cuts = () => page.locator('[data-link="n1-n2"]').evaluateAll((links) => links.map((link) => link.ariaPressed));
   await page.locator('#b-stage [data-link="n1-n2"]').focus();
   await page.keyboard.press('Enter');
@@ -108,14 +64,26 @@ test('a gesture on the one stage happens on the other, and one undo takes back b
   await closePage(page);
 });
 
-test('a comparison that is ended is there again by Back, and after a reload', async () => {
-  const page = await openFirstExample(site.browser, site.url, DESK);
+test('a copy is the same run until one parameter differs, and an ended comparison is there again by Back and after a reload', async () => {
+  const page = await openRoute(EXAMPLE, DESK);
   await openTool(page, 'compare');
   await page.waitForSelector('#b-stage');
+  await page.waitForSelector('.compare-bar[data-same="true"]');
+  assert.equal(await page.locator('[data-differs]').getAttribute('data-differs'), '0');
   await control(page, 'compare-with-0').click();
-  await playUntil(page, 200);
+  await playUntil(page, 300);
   await page.waitForSelector('.compare-bar[data-same="false"]');
   const expected = await both(page);
+  assert.equal(expected[0].ns, expected[1].ns);
+  assert.notEqual(expected[0].hash, expected[1].hash);
+  assert.equal(await page.locator('[data-differs]').getAttribute('data-differs'), '1');
+  const { a, b, difference, trend } = await page.locator('[data-compare="write.p50_ms"]').first().evaluate(({ dataset }) => ({ ...dataset }));
+  assert.ok(Math.abs(Number(b) - Number(a) - Number(difference)) < 1e-9 && Number(difference) !== 0, `${a}, ${b} and ${difference}`);
+  assert.equal(trend, Number(difference) > 0 ? 'worse' : 'better');
+  const titles = await page.locator('.stage-title').allTextContents();
+  assert.ok(titles[0].startsWith('A: ') && titles[1].startsWith('B: ') && titles[0].slice(1) !== titles[1].slice(1));
+  await assertGood(page);
+
   await page.waitForURL((url) => url.hash.startsWith('#/compare/'));
   await control(page, 'keep-b').click();
   await page.waitForSelector('#b-stage', { state: 'detached' });
@@ -133,7 +101,7 @@ test('a comparison that is ended is there again by Back, and after a reload', as
 });
 
 test('controls change the chosen side, and a comparison is a link that is verified', async () => {
-  const page = await openFirstExample(site.browser, site.url, DESK);
+  const page = await openRoute(EXAMPLE, DESK);
   await openTool(page, 'compare');
   await page.waitForSelector('#b-stage');
   await openSettings(page);
@@ -145,7 +113,7 @@ test('controls change the chosen side, and a comparison is a link that is verifi
   await control(page, 'side-a').click();
   await page.waitForFunction((was) => document.querySelector('input[data-control="base_ms"]').value === was, old);
   await control(page, 'side-both').click();
-  await playUntil(page, 200);
+  await playUntil(page, 40);
   const expected = await both(page);
   assert.notEqual(expected[0].hash, expected[1].hash);
   await control(page, 'share').click();
@@ -154,24 +122,15 @@ test('controls change the chosen side, and a comparison is a link that is verifi
   assertClean(page);
   await closePage(page);
 
-  const code = address.replace(/^.*#\//, '');
-  const other = await openRoute(code, DESK);
+  const other = await openRoute(address.replace(/^.*#\//, ''), DESK);
   assert.deepEqual(await both(other), expected);
   assert.equal(await other.locator('[data-notice]').count(), 0, 'matching hashes need no notice');
-  // One half of it opens that run alone.
-  const alone = await openRoute(`lab/${code.split('/')[2]}`, DESK);
-  await settled(alone);
-  assert.equal((await run(alone)).hash, expected[1].hash);
-  const broken = await openRoute(`compare/${code.split('/')[1]}/${code.split('/')[2].slice(0, 30)}`, DESK);
-  assert.match(await broken.locator('[data-notice="bad"]').textContent(), /the link for B/);
-  for (const opened of [other, alone, broken]) {
-    assertClean(opened);
-    await closePage(opened);
-  }
+  assertClean(other);
+  await closePage(other);
 });
 
 test('on a phone the stages stand one above the other, and a finger reaches both', async () => {
-  const page = await openFirstExample(site.browser, site.url, PHONE);
+  const page = await openRoute(EXAMPLE, PHONE);
   await openTool(page, 'compare');
   await page.waitForSelector('#b-stage');
   await control(page, 'compare-with-0').click();

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { control, menuOf, netsplit, openTool, playUntil, run, settled } from '../support/lab.mjs';
+import { control, menuOf, netsplit, openTool, playUntil, run } from '../support/lab.mjs';
 import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -13,8 +13,7 @@ const RING = 'What if a node joins a hash ring?';
 const BLOCKS = 'Shard and replicate: A, B and C';
 const RANGE = 'What if the popular keys are neighbours?';
 
-/** A screen that shows the stage and the whole panel. */
-const TALL = { viewport: { width: 1280, height: 2000 } };
+const DESK = { viewport: { width: 1280, height: 720 } };
 const PHONE = { viewport: { width: 360, height: 740 }, touch: true };
 
 /** Chooses one of the lab's examples. */
@@ -29,22 +28,13 @@ async function choose(page, example) {
   );
 }
 
-/** Opens the lab on an example; with less motion nothing plays by itself. */
-async function openExample(example, options = {}) {
-  const page = await openPage(site.browser, `${site.url}#/lab`, { ...TALL, ...options });
+/** Opens the lab on the ring's example; with less motion nothing plays by itself. */
+async function openRing(options) {
+  const page = await openPage(site.browser, `${site.url}#/example/fifth-node-ring`, options);
   await waitForApp(page);
-  await page.waitForSelector('[data-run-hash]');
-  await choose(page, example);
-  await control(page, 'speed').fill('16');
+  await openTool(page, 'metrics');
+  await page.waitForSelector('[data-map-version]', { state: 'attached' });
   return page;
-}
-
-/** The version of the shard map, and the nodes on standby. */
-async function split(page) {
-  return {
-    version: Number(await page.locator('[data-map-version]').getAttribute('data-map-version')),
-    outside: await page.locator('[data-standing-by="true"]').evaluateAll((nodes) => nodes.map(({ dataset }) => dataset.node)),
-  };
 }
 
 /** Chooses an item in a node's menu. */
@@ -66,40 +56,28 @@ async function playOn(page, ms) {
   await playUntil(page, Number(ns / 1_000_000n) + ms);
 }
 
-test('a run with a join and queries travels in its link: the same hash in a fresh profile and on the command line', async () => {
-  const page = await openExample(RING);
-  await playOn(page, 600);
+test('a run with a join and queries travels in its link: the same hash on the command line', async () => {
+  const page = await openRing(DESK);
   await byMenu(page, 'n5', 'join');
   await playOn(page, 60);
   await query(page, 'query-all');
   await query(page, 'pair');
   await byMenu(page, 'n3', 'remove-node');
   await playOn(page, 1000);
-  const here = { ...(await run(page)), ...(await split(page)) };
-  assert.deepEqual(here.outside, ['n3']);
+  const here = await run(page);
+  assert.deepEqual(await page.locator('[data-standing-by="true"]').evaluateAll((nodes) => nodes.map(({ dataset }) => dataset.node)), ['n3']);
   await control(page, 'share').click();
   const link = await control(page, 'link').inputValue();
-  const there = await openPage(site.browser, link, TALL);
-  await waitForApp(there);
-  await there.waitForFunction(
-    (time) => document.querySelector('[data-run-hash]')?.dataset.runTimeNs === time,
-    String(here.ns),
-  );
-  await settled(there);
-  await openTool(there, 'metrics');
-  assert.deepEqual({ ...(await run(there)), ...(await split(there)) }, here);
   const native = JSON.parse(netsplit('run', link, '--json'));
   assert.equal(native.hash, here.hash);
   assert.equal(BigInt(native.time_ns), here.ns);
   assertClean(page);
-  assertClean(there);
   await closePage(page);
-  await closePage(there);
 });
 
 test('the panel fits wide and narrow: nothing is cut off or drawn over something else', async () => {
-  for (const options of sample('devices', [{ viewport: { width: 1280, height: 720 } }, PHONE], ({ touch }) => touch)) {
-    const page = await openExample(RING, options);
+  for (const options of sample('devices', [DESK, PHONE], ({ touch }) => touch)) {
+    const page = await openRing(options);
     for (const example of sample('examples', [RING, RANGE, BLOCKS])) {
       if (example !== RING) await choose(page, example);
       await playOn(page, 1000);

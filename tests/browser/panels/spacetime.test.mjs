@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { centre, control, drag, linkOf, openLab, openTool, play, playUntil, run, settled, touchDrag } from '../support/lab.mjs';
+import { centre, control, drag, linkOf, openTool, play, run, settled, touchDrag } from '../support/lab.mjs';
 import { test } from '../support/tiers.mjs';
 import { expect } from '../support/timing.mjs';
 
@@ -66,9 +66,9 @@ const DARK_PHONE = { viewport: { width: 360, height: 740 }, touch: true, colorSc
 /** A number that the diagram tells. */
 const told = async (page, name) => Number(await page.locator('#spacetime').getAttribute(`data-${name}`));
 
-async function open(view, options, ms = 10_000) {
-  const page = await openLab(site.browser, site.url, CLUSTER, options);
-  await playUntil(page, ms);
+async function open(view, options) {
+  const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(CLUSTER, 2_000)}`, options);
+  await waitForApp(page);
   await openTool(page, view);
   await page.locator(view === 'spacetime' ? '#spacetime .sd' : '#operations svg').waitFor();
   return page;
@@ -124,8 +124,8 @@ test('an event is selected, its past and future are shaded and counted, and Ente
   await closePage(page);
 });
 
-test('the window is dragged, zoomed by wheel and keys, and follows the playhead again', async () => {
-  const page = await open('spacetime', DESK, 2_000);
+test('the window is dragged, zoomed by wheel and keys, and follows the playhead again while the run plays', async () => {
+  const page = await open('spacetime', DESK);
   const ground = page.locator('#spacetime');
   assert.equal(await ground.getAttribute('data-follows'), 'true');
   const window = async () => (await page.locator('#st-summary').textContent()).split(':')[0];
@@ -150,6 +150,11 @@ test('the window is dragged, zoomed by wheel and keys, and follows the playhead 
   await control(page, 'lane-c2').uncheck();
   await expect(page.locator('.st-count')).not.toHaveText(count);
   await expect(page.locator('.sd text.sd-client')).toHaveCount(1);
+  assert.ok((await page.locator('.spacetime ol li').count()) > 5, 'some events in words');
+  const paused = await page.locator('.st-count').textContent();
+  await play(page, true);
+  await expect(page.locator('.st-count')).not.toHaveText(paused);
+  await play(page, false);
   assertClean(page);
   await closePage(page);
 });
@@ -175,7 +180,7 @@ test('the wheel scrolls lanes that do not fit, the time axis stays in view, and 
 });
 
 test('following an operation leaves its few messages, and saves them as a slide', async () => {
-  const page = await open('spacetime', DESK, 2_000);
+  const page = await open('spacetime', DESK);
   const entry = await control(page, 'spacetime-follow').locator('option[value^="operation-1-"]').first().getAttribute('value');
   await control(page, 'spacetime-follow').selectOption(entry);
   await changes(page, '#spacetime', 'data-follows', 'true');
@@ -192,7 +197,7 @@ test('following an operation leaves its few messages, and saves them as a slide'
   await closePage(page);
 });
 
-test('dragging an arrowhead shows the outcomes, makes a read stale, and is undone in one step', async () => {
+test('dragging an arrowhead makes a read stale and is undone in one step, and the keyboard delays, drops and restores the message', async () => {
   const page = await openRace('lab', DESK);
   const { hash } = await run(page);
   const from = await centre(page.locator(REPLICATION));
@@ -206,6 +211,16 @@ test('dragging an arrowhead shows the outcomes, makes a read stale, and is undon
   await control(page, 'undo').click();
   await hashIs(page, hash);
   assert.ok(await control(page, 'undo').isDisabled());
+
+  await settled(page);
+  await page.locator(REPLICATION).focus();
+  await page.keyboard.press('ArrowRight');
+  await hashChanges(page, hash);
+  await control(page, 'message-drop').press('Enter');
+  await page.locator('.sd-cross').first().waitFor();
+  await control(page, 'message-restore').press('Enter');
+  await hashIs(page, hash);
+  await assertGood(page, '#panel');
   assertClean(page);
   await closePage(page);
 });
@@ -234,21 +249,6 @@ script = [
     await settled(page);
     assert.ok(Math.abs((await centre(handle)).x - (from.x - 40)) < 2, name);
   }
-  assertClean(page);
-  await closePage(page);
-});
-
-test('the keyboard delays a message, and drops and restores it', async () => {
-  const page = await openRace('lab', DESK);
-  const { hash } = await run(page);
-  await page.locator(REPLICATION).focus();
-  await page.keyboard.press('ArrowRight');
-  await hashChanges(page, hash);
-  await control(page, 'message-drop').press('Enter');
-  await page.locator('.sd-cross').first().waitFor();
-  await control(page, 'message-restore').press('Enter');
-  await hashIs(page, hash);
-  await assertGood(page, '#panel');
   assertClean(page);
   await closePage(page);
 });
@@ -305,23 +305,10 @@ test('on a phone in the dark, by finger', async () => {
   // No taps: soon after a drag the browser may take one for the second of a double tap.
   await control(page, 'window-follow').click();
   await changes(page, '#spacetime', 'data-follows', 'false');
-  await assertGood(page, '#panel');
   await openTool(page, 'operations');
   await page.locator('.op-one').last().click({ force: true });
   await page.locator('.op-card').waitFor();
   await assertGood(page, '#panel');
-  assertClean(page);
-  await closePage(page);
-});
-
-test('the diagram grows while the run plays, and its axis and words are there for everybody', async () => {
-  const page = await open('spacetime', { ...DESK, colorScheme: 'dark' }, 200);
-  await assertGood(page, '#panel');
-  assert.ok((await page.locator('.spacetime ol li').count()) > 5, 'some events in words');
-  await play(page, true);
-  const count = await page.locator('.st-count').textContent();
-  await page.waitForFunction((count) => document.querySelector('.st-count').textContent !== count, count);
-  await play(page, false);
   assertClean(page);
   await closePage(page);
 });

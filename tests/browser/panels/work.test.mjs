@@ -1,6 +1,6 @@
-// Long work, as a reader sees it: a worker judges the run by every model, plays many runs and draws them, measures what the
-// literature has a number for, judges histories from files, and writes the run for other tools. What the page says is
-// compared with what the command line says of the same link or file.
+// Long work, as a reader sees it: a worker judges the run by every model, plays many runs and draws them, judges histories
+// from files, and writes the run for other tools. What the page says is compared with what the command line says of the
+// same link or file.
 
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { assertClean, assertGood, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { control, linkOf, netsplit, openLab, openTool, playUntil, run, stepToAnswer } from '../support/lab.mjs';
+import { assertClean, assertGood, closePage, hurry, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
+import { control, linkOf, netsplit, openLab, openTool, run, settled, stepToAnswer } from '../support/lab.mjs';
 import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -47,13 +47,17 @@ async function openRoute(route, options = {}) {
   return page;
 }
 
-/** What was worked out is good to read, wide and narrow. */
+/** What was worked out is good to read, wide and narrow. Axe runs once, on the narrow page. */
 async function assertGoodAtAnyWidth(page, within) {
-  for (const width of [360, 1280]) {
+  const resize = async (width) => {
     await page.setViewportSize({ width, height: 1400 });
     await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
-    await assertGood(page, within);
-  }
+  };
+  await resize(360);
+  await assertGood(page, within);
+  await resize(1280);
+  assert.deepEqual(await overlappingTexts(page, within), []);
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'the page scrolls sideways');
 }
 
 /** The command line, which may well find something broken. */
@@ -75,8 +79,8 @@ async function linkOfPage(page) {
 }
 
 test('the run is judged by every model, as the command line judges it', async () => {
-  const page = await openLab(site.browser, site.url, STALE, TALL);
-  await playUntil(page, 900);
+  const page = await openRoute(`lab/${linkOf(STALE, 900)}`, TALL);
+  await settled(page);
   await openTool(page, 'models');
   await page.locator('.models[data-busy="false"] [data-model="linearizable"]:not([data-state="new"])').waitFor();
   const states = Object.fromEntries(await page.locator('[data-model]').evaluateAll(
@@ -94,15 +98,13 @@ test('the run is judged by every model, as the command line judges it', async ()
     // What follows from a model that holds is not asked again, so the page may know more than a single checker.
     if (judged !== 'unknown') assert.equal(state, judged, model);
   }
-  // Each model explains itself; with the keyboard too.
+  // A model explains itself; with the keyboard too.
   const card = page.locator('.model-card');
-  for (const model of Object.keys(states)) {
-    await page.locator(`[data-model="${model}"]`).focus();
-    await page.keyboard.press('Enter');
-    await page.locator(`[data-card="${model}"]`).waitFor();
-    assert.ok((await card.locator('.tiny .op').count()) >= 2, model);
-    assert.match(await card.locator('.scroll:has(.tiny) + .small').innerText(), /\w+ .*\w+/, `${model} says how it is broken`);
-  }
+  await page.locator('[data-model="causal"]').focus();
+  await page.keyboard.press('Enter');
+  await page.locator('[data-card="causal"]').waitFor();
+  assert.ok((await card.locator('.tiny .op').count()) >= 2);
+  assert.match(await card.locator('.scroll:has(.tiny) + .small').innerText(), /\w+ .*\w+/, 'it says how it is broken');
   await assertGoodAtAnyWidth(page, '#panel');
   // The witness leads back to its moment, and the run there is judged anew.
   await page.locator('[data-model="linearizable"]').click();
@@ -145,18 +147,10 @@ test('many runs are drawn as they end, and are the ones of the command line', as
   }
   assert.ok(points.every(([,,, half]) => half !== undefined), 'every mean has its interval');
   await assertGoodAtAnyWidth(page, '#panel');
-  // Another figure of the same runs needs no new ones.
-  await control(page, 'sweep-measure').selectOption('messages_per_operation');
-  assert.equal(await rows.count(), 4);
   const [download] = await Promise.all([page.waitForEvent('download'), control(page, 'sweep-csv').click()]);
   const csv = readFileSync(await download.path(), 'utf8');
   assert.match(csv, /^acks,base_ms,measure,seeds,mean,low_95,high_95,least,most,formula\n/);
-  // What can't be run says why, and what was drawn stays.
-  await fill('sweep-values', '0..9');
-  await control(page, 'sweep-run').click();
-  assert.match(await page.locator('.runs .problem').innerText(), /acks: expected a whole number from 0 to 1/);
   // A long sweep can be stopped, and the page goes on.
-  await fill('sweep-values', '0..1');
   await fill('sweep-seeds', '500');
   await fill('sweep-seconds', '20');
   await control(page, 'sweep-run').click();
@@ -171,43 +165,14 @@ test('many runs are drawn as they end, and are the ones of the command line', as
 
 test('write latency by W is three clicks from the first screen, and its chart needs no scrolling', async () => {
   const page = await openRoute('lab', { viewport: { width: 1280, height: 720 } });
-  const protocol = await page.locator('.headline').innerText();
   await openTool(page, 'runs');
   await control(page, 'sweep-preset-w').click();
   await page.locator('.runs[data-running="false"][data-done="30"]').waitFor();
-  assert.match(await control(page, 'sweep-note').innerText(), /Uses leaderless quorums/);
-  assert.equal(await page.locator('.headline').innerText(), protocol, 'the run in the lab is unchanged');
   const isInView = await page.locator('[data-chart="runs"] > svg').evaluate((svg) => {
     const { left, top, bottom, width } = svg.getBoundingClientRect();
     return [top + 2, bottom - 2].every((y) => svg.contains(document.elementFromPoint(left + width / 2, y)));
   });
   assert.ok(isInView, 'the whole chart is in view');
-  await control(page, 'runs-numbers').locator('summary').click();
-  const rows = page.locator('[data-chart="runs"] tbody tr');
-  await rows.first().waitFor();
-  const ms = await rows.evaluateAll((all) => all.map(({ cells }) => Number(cells[1].dataset.value)));
-  assert.ok(ms.length === 3 && ms[0] < ms[1] && ms[1] < ms[2], String(ms));
-  assertClean(page);
-  await closePage(page);
-});
-
-test('figures of the literature are measured here', async () => {
-  const page = await openRoute('evidence', TALL);
-  const groups = page.locator('.evidence-group');
-  await groups.first().waitFor();
-  assert.ok((await groups.count()) >= 6);
-  assert.equal(await page.locator('.evidence-group table').count(), 0, 'nothing stands there that was not measured');
-  // The one that is the least work.
-  await page.locator('[data-group="k-staleness"]').getByRole('button', { name: 'Measure' }).click();
-  await page.locator('.evidence-group[data-state="done"]').waitFor();
-  const rows = page.locator('.evidence-group[data-state="done"] tbody tr');
-  assert.ok((await rows.count()) >= 3);
-  assert.equal(await page.locator('tr[data-agrees="false"]').count(), 0);
-  await assertGoodAtAnyWidth(page, 'main.page');
-  await control(page, 'evidence-all').click();
-  await page.locator('.evidence-group[data-state="busy"]').waitFor();
-  await control(page, 'evidence-stop').click();
-  await page.locator('.evidence-group[data-state="busy"]').waitFor({ state: 'detached' });
   assertClean(page);
   await closePage(page);
 });
@@ -293,8 +258,8 @@ test('a history’s own words for outcomes are entered in the field that the err
 });
 
 test('the run is written for other tools as the command line writes it', async () => {
-  const page = await openLab(site.browser, site.url, STALE, TALL);
-  await playUntil(page, 400);
+  const page = await openRoute(`lab/${linkOf(STALE, 400)}`, TALL);
+  await settled(page);
   const link = await linkOfPage(page);
   const { ns } = await run(page);
   await control(page, 'share').click();

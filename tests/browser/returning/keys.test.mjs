@@ -1,9 +1,10 @@
 // Keys in lists and menus, and the time bar on short screens. Which entry a key leads to is tested natively (src/lab/state/page/menu_keys.rs).
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { control, menuOf, settled } from '../support/lab.mjs';
+import { control, linkOf, menuOf, settled } from '../support/lab.mjs';
 import { sample, test } from '../support/tiers.mjs';
 
 const site = useSite();
@@ -97,9 +98,7 @@ test('a short screen has a time slider with a track, and three numbers, without 
 });
 
 test('an embed can rewind, labels its speed slider, and fits its time bar', async () => {
-  const lab = await open('example/three-cities');
-  const code = (await lab.locator('.on-paper a').getAttribute('href')).replace(/.*#\/lab\//, '');
-  await closePage(lab);
+  const code = linkOf(readFileSync(new URL('../../../static/runs/replication/three-cities.toml', import.meta.url), 'utf8'), 0);
   for (const [route, width, height] of [['embed', 640, 480], ['embed', 800, 450], ['embed/clients', 800, 450], ['embed', 280, 240]]) {
     const page = await open(`${route}/${code}`, { viewport: { width, height }, touch: true });
     const where = `${route} at ${width}`;

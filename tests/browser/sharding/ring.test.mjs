@@ -33,7 +33,7 @@ async function addNode(page) {
 }
 
 for (const [screen, options] of sample('devices', [['a laptop', {}], ['a phone', { viewport: { width: 390, height: 844 }, touch: true }]], ([screen]) => screen === 'a phone')) {
-  test(`on ${screen}, a node joins the ring and takes 20 of 72 keys while the run continues`, async () => {
+  test(`on ${screen}, a node joins the ring and takes 20 of 72 keys while the run continues, and modulo moves more`, async () => {
     const page = await sharded('ring', options);
     await control(page, 'show-ring').click();
     await dots(page).nth(71).waitFor();
@@ -51,12 +51,17 @@ for (const [screen, options] of sample('devices', [['a laptop', {}], ['a phone',
     assert.match(await page.locator('.headline h2').innerText(), /^4 nodes on three continents/);
     assert.deepEqual(await overlappingTexts(page), []);
     assert.deepEqual(await accessibilityProblems(page, '.stage-frame'), []);
+
+    assert.match(await page.locator('[data-meter="keys-moved"]').innerText(), /Hash ring\s+20 \(28%\)\s+Modulo\s+53 \(74%\)/);
+    await control(page, 'try-scheme').click();
+    await page.locator('[data-keys-moved="53"]').waitFor();
+    assert.equal(await page.locator('[data-ring]').count(), 0);
     assertClean(page);
     await closePage(page);
   });
 }
 
-test('a key on the ring names its node, and modulo moves more keys than the ring', async () => {
+test('a key on the ring names its node, the menu sets the virtual nodes, and a hot key is marked', async () => {
   const page = await sharded('ring');
   await control(page, 'show-ring').click();
   const ring = control(page, 'ring');
@@ -68,14 +73,14 @@ test('a key on the ring names its node, and modulo moves more keys than the ring
   await page.locator('[data-control="ring"]:not([aria-valuenow="7"])').waitFor();
   await ring.press('Escape');
   await shows('No key');
-  await addNode(page);
-  await hurry(page, 5);
-  await page.locator('[data-keys-moved="20"][data-done="true"]').waitFor();
-  await play(page, false);
-  assert.match(await page.locator('[data-meter="keys-moved"]').innerText(), /Hash ring\s+20 \(28%\)\s+Modulo\s+53 \(74%\)/);
-  await control(page, 'try-scheme').click();
-  await page.locator('[data-keys-moved="53"]').waitFor();
-  assert.equal(await page.locator('[data-ring]').count(), 0);
+
+  await control(page, 'virtual-nodes').selectOption('1');
+  await page.getByText('Nodes own 108 to 714 keys.').waitFor();
+  assert.equal(await page.locator('.ring-point').count(), 3);
+  await control(page, 'load').click();
+  await control(page, 'load-keys').selectOption('hot');
+  await page.getByText('The hot key, k1, is on').waitFor();
+  await page.locator('.ring-walk').waitFor();
   assertClean(page);
   await closePage(page);
 });
@@ -104,20 +109,6 @@ clients = [{ name = "c1", x_km = -400 }]
   await addNode(page);
   await page.locator('[data-keys-moved="12"]').waitFor();
   assert.equal(await page.locator('[data-node]').count(), 4);
-  assertClean(page);
-  await closePage(page);
-});
-
-test('the menu beside the ring sets the virtual nodes, and a hot key is marked on the ring', async () => {
-  const page = await sharded('ring');
-  await control(page, 'show-ring').click();
-  await control(page, 'virtual-nodes').selectOption('1');
-  await page.getByText('Nodes own 108 to 714 keys.').waitFor();
-  assert.equal(await page.locator('.ring-point').count(), 3);
-  await control(page, 'load').click();
-  await control(page, 'load-keys').selectOption('hot');
-  await page.getByText('The hot key, k1, is on').waitFor();
-  await page.locator('.ring-walk').waitFor();
   assertClean(page);
   await closePage(page);
 });
