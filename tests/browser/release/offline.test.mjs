@@ -82,7 +82,8 @@ test('nothing is saved unasked; once saved, everything works with the host gone'
 test('half an upload is not saved, saving resumes, an update waits for the last open page, and the copy can be removed', async (t) => {
   const [built, folder] = [join(scratch, 'built'), join(scratch, 'site')];
   // It is packed and saved several times, so it has only what this test opens.
-  cpSync(unpacked, built, { recursive: true, filter: (path) => !/source\/.|^(book|challenges|covers|glossary|manual|teach)|netsplit-(front|chapter|search|worker)/.test(path.slice(unpacked.length)) });
+  const needed = /^(|source|(lab|static)(\/.*)?|netsplit-lab-page.*|[^/]+\.(html|css|png|webmanifest))$/;
+  cpSync(unpacked, built, { recursive: true, filter: (path) => needed.test(path.slice(unpacked.length)) });
   const deploy = (words) => {
     writeFileSync(join(built, 'source/raft.rs'), words);
     pack(built, folder);
@@ -96,13 +97,16 @@ test('half an upload is not saved, saving resumes, an update waits for the last 
     return false;
   });
   const page = await open(`${url}offline.html`);
-  writeFileSync(join(folder, await page.getAttribute('html', 'data-files'), 'source/raft.rs'), 'ol');
-  writeFileSync(join(folder, 'ticket.html'), 'a page of another version');
+  const [code, ticket] = [join(folder, await page.getAttribute('html', 'data-files'), 'source/raft.rs'), join(folder, 'ticket.html')];
+  const wholeTicket = readFileSync(ticket);
+  writeFileSync(code, 'ol');
+  writeFileSync(ticket, 'a page of another version');
   await save(page, 'couldn’t be saved');
   assert.equal(asked.filter((name) => name === 'raft.rs').length, 2, 'it retries while it makes progress');
   await page.reload();
   await says(page, 'couldn’t be saved');
-  deploy('old');
+  writeFileSync(code, 'old');
+  writeFileSync(ticket, wholeTicket);
   asked.length = 0;
   await save(page);
   assert.deepEqual(asked.sort(), ['raft.rs', 'ticket.html']);

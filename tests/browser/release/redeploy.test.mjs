@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { after, before, test } from 'node:test';
 
-import { READY, deployed, pack, unpacked, useEverything } from '../support/deployed.mjs';
+import { READY, deployed, pack, readPage, unpacked, useEverything } from '../support/deployed.mjs';
 import { assertClean, closePage, launch, openPage, problems } from '../support/harness.mjs';
 import { linkOf } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
@@ -29,7 +29,11 @@ before(async () => {
   browser = await launch();
   // The functions that the modules import get other names, so the scripts of one build can't start the modules of the other.
   const built = join(scratch, 'built');
-  cpSync(unpacked, built, { recursive: true });
+  // Packing compresses every file, so this leaves out the pages and pictures that no test opens in the second build.
+  const term = readPage('glossary/quorum/');
+  const isUnused = (/** @type {string} */ path) =>
+    /^(algorithms|challenges|examples|exercises|manual|teach)$|preview\.png$/.test(path) || (/^stills\/[^/]+\.svg$/.test(path) && !term.includes(path));
+  cpSync(unpacked, built, { recursive: true, filter: (path) => !isUnused(path.slice(unpacked.length)) });
   for (const name of readdirSync(built).filter((name) => /^netsplit-.*\.(js|wasm)$/.test(name))) {
     const content = readFileSync(join(built, name), 'latin1');
     assert.ok(/__wbg_\w+_[\da-f]{16}\b/.test(content) || !/(\.js|_bg\.wasm)$/.test(name), `${name} no longer names those functions`);

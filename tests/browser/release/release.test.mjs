@@ -39,8 +39,9 @@ test('the tour keeps its budget, and downloads each program once', async (t) => 
 
 for (const { name, limit, bytes } of OFFLINE_BUDGETS) {
   test(`${name} keeps its budget`, (t) => {
-    t.diagnostic(`${name} takes ${(bytes() / 1e6).toFixed(1)} MB of ${limit / 1e6} MB`);
-    assert.ok(bytes() <= limit, `${name} takes ${bytes()} bytes`);
+    const size = bytes();
+    t.diagnostic(`${name} takes ${(size / 1e6).toFixed(1)} MB of ${limit / 1e6} MB`);
+    assert.ok(size <= limit, `${name} takes ${size} bytes`);
   });
 }
 
@@ -111,15 +112,20 @@ async function assertReplays(page, link) {
 test('a link of any protocol loads only its own modules, and replays', async () => {
   const protocols = JSON.parse(netsplit('protocols', '--json')).protocols.map(({ id }) => id);
   const cases = [...protocols.map((id) => [id, '']), ['primary-backup', 'ring'], ['raft', 'range']];
+  // One page opens them all, so that the browser can reuse the compiled lab. This host lets it keep no file.
+  const { page, modules } = await openRecording('');
+  await page.waitForSelector('[data-run-hash]');
   for (const [id, scheme] of cases) {
     const clients = /^(broadcast|lock)$/.test(id) ? THREE_NODES.replace('read = 1, ', '') : THREE_NODES;
     const link = linkOf(`protocol = { name = "${id}" }\n${scheme && `partitioning = { scheme = "${scheme}" }`}${clients}`, 2000);
-    const { page, modules } = await openRecording(`#/lab/${link}`);
+    await page.goto('about:blank');
+    modules.length = 0;
+    await page.goto(`${server.url}lab/#/lab/${link}`);
     await assertReplays(page, link);
     assert.equal(modules.length, Number(id !== 'primary-backup') + Number(scheme !== ''), `${id} ${scheme}: ${modules}`);
     assertClean(page);
-    await closePage(page);
   }
+  await closePage(page);
 });
 
 test('a shared link fetches its modules while the lab is still downloading', async () => {
