@@ -60,7 +60,7 @@ async function ending(page) {
   return result(page).textContent();
 }
 
-test('a clicker leads through the user’s slide and chapter 1’s lesson to each saved ending, and back', async () => {
+test('a clicker leads through the user’s slide and chapter 1’s lesson to each saved ending, and back to an earlier one', async () => {
   const page = await openPage(site.browser, site.url, LAPTOP);
   await presentOwnSlide(page);
   const own = await page.evaluate((key) => localStorage.getItem(key), STORED);
@@ -85,21 +85,17 @@ test('a clicker leads through the user’s slide and chapter 1’s lesson to eac
   await page.reload();
   assert.deepEqual(await place(page), [slides, slides]);
   assert.equal(await page.locator('[data-right]').count(), 0, 'a reload hides the answer again');
-  endings.delete(slides);
-  while (await control(page, 'present-back').isEnabled() || (await place(page))[0] > 1) {
-    await press(page, 'PageUp');
-    const [slide] = await place(page);
-    if (endings.has(slide)) await expect(result(page)).toHaveText(endings.get(slide));
-    endings.delete(slide);
-  }
-  assert.equal(endings.size, 0);
+  // The whole way back is tested natively (src/lab/teach/present/remote/tests.rs).
+  const previous = Math.max(...[...endings.keys()].filter((slide) => slide < slides));
+  while ((await place(page))[0] > previous) await press(page, 'PageUp');
+  await expect(result(page)).toHaveText(endings.get(previous));
 
   await page.keyboard.press('Escape');
   await control(page, 'present-keep').waitFor();
   assert.equal(await page.locator('[data-entry]').count(), slides);
   assert.equal(await page.evaluate((key) => localStorage.getItem(key), STORED), own);
   await page.goBack();
-  assert.deepEqual(await place(page), [1, slides]);
+  assert.deepEqual(await place(page), [previous, slides]);
   assertClean(page);
   await page.goBack();
   await page.waitForSelector('.lesson-rows');

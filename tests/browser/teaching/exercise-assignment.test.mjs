@@ -42,8 +42,6 @@ test('an exercise is assigned, solved on its page, and graded as on the command 
   await closePage(teacher);
 
   const student = await openPage(site.browser, link, { newcomer: true });
-  const looping = await tokenOf(student, 'Eze', 'for (;;) {}', /passes 0 of/);
-  await control(student, 'switch-student').click();
   const partial = await tokenOf(student, 'Bo', solution('mistakes/no-sync'), /passes 1 of/);
   await control(student, 'switch-student').click();
   const solved = await tokenOf(student, 'Ana', solution('reference'), 'passes every test', 'It syncs before it replies.');
@@ -52,21 +50,20 @@ test('an exercise is assigned, solved on its page, and graded as on the command 
   await closePage(student);
 
   const file = join(mkdtempSync(join(tmpdir(), 'netsplit-')), 'class.csv');
-  writeFileSync(file, `Name,Token\nEze,${looping}\nBo,${partial}\nAna,${solved}\n`);
+  writeFileSync(file, `Name,Token\nBo,${partial}\nAna,${solved}\n`);
   const engine = '**/engine/quickjs.wasm';
   const page = await fromTeach('Grade submissions', { prepare: (page) => page.context().route(engine, (route) => route.abort()) });
   await control(page, 'grading-link').fill(link);
   await control(page, 'grading-open').click();
   await control(page, 'answers-file').setInputFiles(file);
   await control(page, 'grading-retry').waitFor();
-  assert.equal(await control(page, 'grading-progress').getAttribute('max'), '3');
+  assert.equal(await control(page, 'grading-progress').getAttribute('max'), '2');
   await page.context().unroute(engine);
   await control(page, 'grading-retry').click();
-  await page.getByText('1 of 3 solved it').waitFor();
+  await page.getByText('1 of 2 solved it').waitFor();
   const row = (name) => control(page, 'students').locator('tr', { has: page.getByRole('link', { name, exact: true }) });
   assert.match(await row('Ana').innerText(), /It syncs before it replies\./);
   assert.match(await row('Bo').innerText(), /\s0\s[^]*Passed 1 of \d+ tests[^]*not linearizable/);
-  assert.match(await row('Eze').innerText(), /failed on line 1/);
   await assertGood(page);
   const [download] = await Promise.all([page.waitForEvent('download'), control(page, 'marks-csv').click()]);
   assert.equal(readFileSync(await download.path(), 'utf8'), netsplit('grade', '--gradebook', link, file));

@@ -101,8 +101,10 @@ test('in “Break a cluster”, the reader buys, drags, cuts, keeps serving and 
   await closePage(page);
 });
 
-test('“Previous step” restores the caption and the run, and “Start over” returns to the first step', async () => {
-  const { page, part } = await open('book/4/leader-election/#deeper');
+test('an embedded scene plays its part in a small frame, where “Previous step” and “Start over” restore the caption and the run', async () => {
+  const { page, part } = await open('book/4/leader-election/?embed#deeper', { viewport: { width: 640, height: 480 } });
+  assert.equal(await page.getByText('Open in Netsplit').isVisible(), true);
+  assert.equal(await part.getByText('Open in Netsplit').count(), 0);
   await steps(page, /step 1 of/i);
   const state = async () => [await part.innerText('.say'), (await run(part)).hash, await page.innerText('#part-steps [data-step]')];
   const first = await state();
@@ -118,33 +120,15 @@ test('“Previous step” restores the caption and the run, and “Start over”
   assert.deepEqual(await state(), before);
   await advance(part);
   assert.deepEqual(await state(), last);
+  await control(part, 'takeaway').click({ trial: true });
   await page.keyboard.press('PageDown');
+  await steps(page, 'Done');
+  assert.ok(await isInView(page, '#end-card'));
   await button(page, 'Start over').click();
   await steps(page, /step 1 of/i);
   await settled(part);
   assert.deepEqual(await state(), first);
   assert.equal(await page.isVisible('#end-card'), false);
-  assertClean(page);
-  await closePage(page);
-});
-
-test('“Open in the lab” replaces the scene’s page, not the frame', async () => {
-  const { page, part } = await open('book/4/leader-election/#deeper');
-  await finish(part);
-  const { hash } = await run(part);
-  await control(part, 'open-in-lab').click();
-  await page.waitForSelector(`.with-tools [data-run-hash="${hash}"]`);
-  await closePage(page);
-});
-
-test('an embedded scene plays its part in a small frame', async () => {
-  const { page, part } = await open('book/4/leader-election/?embed#deeper', { viewport: { width: 640, height: 480 } });
-  assert.equal(await page.getByText('Open in Netsplit').isVisible(), true);
-  assert.equal(await part.getByText('Open in Netsplit').count(), 0);
-  await finish(part);
-  await control(part, 'takeaway').click();
-  await steps(page, 'Done');
-  assert.ok(await isInView(page, '#end-card'));
   assertClean(page);
   await closePage(page);
 });

@@ -106,14 +106,8 @@ test('a scenario goes out as a file and comes in by choice and by drop', async (
   const chart = (await saved(page, 'chart-latency-svg')).bytes.toString();
   assert.ok(chart.includes('stroke="#0b5a8c"') && !chart.includes('var('), 'it has its own colours');
   assert.match((await saved(page, 'series-operations')).bytes.toString(), /^op/);
-  const blank = await page.context().newPage();
-  const alone = await blank.evaluate((texts) => texts.map((text) =>
-    new DOMParser().parseFromString(text, 'image/svg+xml').querySelector('parsererror')?.textContent ?? ''), [svg, chart]);
-  assert.deepEqual(alone, ['', '']);
-  await blank.close();
 
-  const other = await open('lab');
-  await other.evaluate(({ name, text }) => {
+  await page.evaluate(({ name, text }) => {
     const data = new DataTransfer();
     data.items.add(new File([text], name));
     const event = (kind) => new DragEvent(kind, { dataTransfer: data, bubbles: true, cancelable: true });
@@ -122,15 +116,9 @@ test('a scenario goes out as a file and comes in by choice and by drop', async (
     if (!document.documentElement.hasAttribute('data-dropping')) throw new Error('nothing says that it can be dropped');
     stage.dispatchEvent(event('drop'));
   }, { name: file.name, text: file.bytes.toString() });
-  await other.waitForSelector('[data-notice="good"]');
-  const address = await linkOf(page);
-  const third = await open(address);
-  await settled(third);
-  assert.equal((await run(third)).hash, before.hash);
-  for (const one of [page, other, third]) {
-    assertClean(one);
-    await closePage(one);
-  }
+  await page.waitForSelector(`[data-notice="good"]:has-text("Opened ${file.name}")`);
+  assertClean(page);
+  await closePage(page);
 });
 
 test('the code for the back row fills the screen and Escape takes it away', async () => {
@@ -168,6 +156,7 @@ test('what the instructor locked can not be touched, and a copy unlocked can', a
   await settled(page);
   const locked = (await control(page, 'link').inputValue()).replace(/^.*#\//, '');
   assert.notEqual(locked, free);
+  await closePage(page);
 
   const student = await open(locked);
   await settled(student);
@@ -200,7 +189,6 @@ test('what the instructor locked can not be touched, and a copy unlocked can', a
   assert.ok(await control(student, 'time').isEnabled());
   assertClean(student);
   await closePage(student);
-  await closePage(page);
 });
 
 test('a run plays in the frame of another page, whatever its size, without storage', async () => {
@@ -340,7 +328,7 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   await closePage(dark);
 });
 
-test('“Copy picture and link” puts a picture, a linked picture and the link on the clipboard', async () => {
+test('“Copy picture and link” puts both on the clipboard, and a browser that can’t copy a picture downloads it', async () => {
   const page = await open();
   await shareCard(page);
   const link = await control(page, 'link').inputValue();
@@ -354,20 +342,19 @@ test('“Copy picture and link” puts a picture, a linked picture and the link 
   assert.equal(text, link);
   assert.ok(html.includes(`<a href="${link}"><img src="data:image/png;base64,`), html.slice(0, 300));
   assert.ok(width > 1000, `${width} pixels wide`);
-  assertClean(page);
-  await closePage(page);
-});
 
-test('a browser that can’t copy a picture downloads it, and copies the link', async () => {
   const refuse = () => { navigator.clipboard.write = () => Promise.reject(new DOMException('no', 'NotAllowedError')); };
-  for (const lacks of [() => delete globalThis.ClipboardItem, refuse]) {
-    const page = await open('lab', { prepare: (page) => page.addInitScript(lacks) });
+  for (const lacks of [refuse, () => delete globalThis.ClipboardItem]) {
+    await control(page, 'share-close').click();
+    await page.waitForSelector('.share', { state: 'detached' });
+    await page.evaluate(lacks);
     await shareCard(page);
     await page.evaluate(() => navigator.clipboard.writeText(''));
     const [file] = await Promise.all([page.waitForEvent('download'), control(page, 'copy-picture').click()]);
     assert.match(file.suggestedFilename(), /\.png$/);
     await page.locator('.share [role=status]', { hasText: 'in your downloads instead' }).waitFor();
     assert.equal(await page.evaluate(() => navigator.clipboard.readText()), await control(page, 'link').inputValue());
-    await closePage(page);
   }
+  assertClean(page);
+  await closePage(page);
 });

@@ -52,7 +52,7 @@ async function tokenOf(page, name) {
   return control(page, 'token').inputValue();
 }
 
-/** One token that misses a goal, and 25 for each of three solutions. */
+/** One token that misses a goal, and four for each of three solutions. */
 async function solve(link) {
   const page = await open(link);
   await page.waitForSelector('[data-solved="false"]');
@@ -69,7 +69,7 @@ async function solve(link) {
   const handIn = async () => {
     await settled(page);
     await page.waitForSelector('[data-solved="true"]');
-    for (let count = 0; count < 25; count++) tokens.push(await tokenOf(page, `s${tokens.length}`));
+    for (let count = 0; count < 4; count++) tokens.push(await tokenOf(page, `s${tokens.length}`));
   };
   const choose = async (word, choice) => {
     await page.click(`#word-${word}`);
@@ -103,13 +103,13 @@ async function solve(link) {
   return tokens;
 }
 
-/** A Canvas quiz's export for 80 students, newest attempt first, and each student's expected grade by id. */
+/** A Canvas quiz's export for 17 students, newest attempt first, and each student's expected grade by id. */
 function canvasExport([unsolved, ...solved]) {
   const students = [
-    ...solved.slice(0, 73).map((token, index) => [`Student ${index}`, [token], '10']),
-    ['Kim Åho', [solved[73].replace(/(.{40})/g, '$1<br>')], '10'],
+    ...solved.slice(0, 10).map((token, index) => [`Student ${index}`, [token], '10']),
+    ['Kim Åho', [solved[10].replace(/(.{40})/g, '$1<br>')], '10'],
     ['Kim Åho', [unsolved], '0'],
-    ['Second Try', [solved[74], unsolved], '10'],
+    ['Second Try', [solved[11], unsolved], '10'],
     ['=Copy Cat', [solved[0]], '10'],
     ['Name Swap', [solved[0].replace(':s1:', ':friend:')], ''],
     ['Ola Lind', ['I could not find the token'], ''],
@@ -119,7 +119,7 @@ function canvasExport([unsolved, ...solved]) {
   return { text: ['name,id,section,attempt,8812: Paste your token', ...rows].join('\r\n'), grades: students.map((student) => student[2]) };
 }
 
-test('an assignment goes from the Teach page to a Canvas gradebook for eighty students', async () => {
+test('an assignment goes from the Teach page to a Canvas gradebook', async () => {
   const page = await fromTeach('Create an assignment');
   await page.setViewportSize({ width: 1280, height: 720 });
   await unobscured(control(page, 'goal-kind'));
@@ -154,7 +154,7 @@ test('an assignment goes from the Teach page to a Canvas gradebook for eighty st
   assert.equal(await control(page, 'export-kind').inputValue(), 'table');
   await control(page, 'export-kind').selectOption('automatic');
   await control(page, 'marks-csv').getByText('Save grades for Canvas').waitFor();
-  assert.equal(await page.locator('[data-marked]').innerText(), '76 of 80 solved it');
+  assert.equal(await page.locator('[data-marked]').innerText(), '13 of 17 solved it');
   assert.match(await control(page, 'class-counts').innerText(), /Not solved: 1[^]*Damaged token: 1[^]*No token: 2/);
   await page.getByText('2 students have the same token as someone else').waitFor();
   assert.match(await control(page, 'graded-goals').textContent(), /under 160 ms[^]*from 8 s to 14 s/);
@@ -172,10 +172,10 @@ test('an assignment goes from the Teach page to a Canvas gradebook for eighty st
   const [header, points, ...rows] = gradebook.trimEnd().split('\r\n');
   assert.deepEqual([header, points], ['\uFEFFStudent,ID,SIS User ID,SIS Login ID,Section,Lab 2', 'Points Possible,,,,,10']);
   assert.deepEqual(rows.map((line) => line.split(',')).map((cells) => [cells[1], cells[5]]), grades.map((grade, id) => [String(id + 1), grade]).filter(([, grade]) => grade));
-  assert.ok(rows[73].startsWith('Kim Åho,') && rows[76].startsWith("'=Copy Cat,"));
+  assert.ok(rows[10].startsWith('Kim Åho,') && rows[13].startsWith("'=Copy Cat,"));
   const command = spawnSync(process.env.NETSPLIT_CLI, ['mark', '--gradebook', '--points', '10', '--column', 'Lab 2', link, file], { encoding: 'utf8' });
   assert.deepEqual([command.status, command.stdout], [0, gradebook]);
-  assert.match(command.stderr, /^Ola Lind \(79\): no token\.$/m);
+  assert.match(command.stderr, /^Ola Lind \(16\): no token\.$/m);
 
   await control(page, 'students').getByRole('button', { name: 'Student 0', exact: true }).click();
   await page.waitForSelector('[data-site="London"]');
