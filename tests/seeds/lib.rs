@@ -12,7 +12,7 @@ pub fn scaled<T: TryFrom<u64, Error: Debug> + TryInto<u64, Error: Debug>>(full: 
     T::try_from(count).expect("the scaled count fits its type")
 }
 
-/// Whether all seeds run. Only then can a test expect to have seen its rarest cases.
+/// Whether all seeds run. It may widen a sweep, but never switch on an assertion, which CI couldn't fail then.
 pub fn runs_all_seeds() -> bool {
     scaled(100) == 100
 }

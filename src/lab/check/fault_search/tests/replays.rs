@@ -9,7 +9,7 @@ use netsplit_scenario::{Scenario, link};
 use netsplit_sim::frame::Status;
 use netsplit_sim::setup::Mix;
 use netsplit_sim::sites::SiteAction;
-use netsplit_test_seeds::{runs_all_seeds, scaled};
+use netsplit_test_seeds::scaled;
 
 use super::*;
 use crate::explain::finding::Finding;
@@ -136,6 +136,19 @@ fn replayed(lab: &mut Lab, found: &Counterexample) -> (Finding, BTreeSet<&'stati
     (why, kinds)
 }
 
+/// The modes and sets of faults that are always searched. Together they show eight kinds of fault, and violate every guarantee.
+const ALWAYS_SEARCHED: [(&str, &str); 9] = [
+    ("asynchronous", "all"),
+    ("failover", "partitions"),
+    ("failover", "slow"),
+    ("failover", "byzantine"),
+    ("read-replicas", "messages"),
+    ("local-quorum", "clocks"),
+    ("causal-broadcast", "crashes"),
+    ("some-backups", "wipes"),
+    ("synchronous", "wipes"),
+];
+
 #[test]
 #[ignore = "slow"]
 fn every_kind_of_fault_is_replayed_drawn_and_named_under_every_mode() {
@@ -146,7 +159,9 @@ fn every_kind_of_fault_is_replayed_drawn_and_named_under_every_mode() {
             fault_sets().filter(|(id, _)| !["faults", "contract"].contains(id)).enumerate()
         {
             // Each combination is a random search, so fewer seeds mean fewer combinations.
-            if (2 * row + column) % (100 / scaled(100_usize)) != 0 {
+            if (2 * row + column) % (100 / scaled(100_usize)) != 0
+                && !ALWAYS_SEARCHED.contains(&(mode.id, faults))
+            {
                 continue;
             }
             // Each set of faults meets every guarantee, under different modes.
@@ -159,9 +174,8 @@ fn every_kind_of_fault_is_replayed_drawn_and_named_under_every_mode() {
             }
         }
     }
-    let (least_guarantees, least_kinds) = if runs_all_seeds() { (5, 8) } else { (1, 1) };
-    assert!(guarantees.len() >= least_guarantees, "{guarantees:?}");
-    assert!(kinds.len() >= least_kinds, "{kinds:?}");
+    assert!(guarantees.len() >= 5, "{guarantees:?}");
+    assert!(kinds.len() >= 8, "{kinds:?}");
 }
 
 #[test]

@@ -167,9 +167,7 @@ fn an_election_keeps_its_pace_during_a_request_and_one_skip_ends_both() {
 #[test]
 #[ignore = "slow"]
 fn a_shard_keeps_its_pause_when_its_keys_move_later() {
-    let source = include_str!("../../../../../tests/cases/lab-pause-before-a-move.toml");
-    let mut lab = lab();
-    assert!(lab.load(netsplit_scenario::format::text::parse(source).expect("a scenario")));
+    let mut lab = open_case("lab-pause-before-a-move");
     let mut look_after = |ms| {
         play_on(&mut lab, ms);
         let session = &lab.run(Side::A).session;

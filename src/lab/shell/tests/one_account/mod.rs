@@ -35,6 +35,15 @@ use screen::Screen;
 
 const GESTURES: usize = 8;
 
+/// Opens a scenario of `tests/cases/`.
+fn open_case(name: &str) -> Lab {
+    let path = format!("{}/../../tests/cases/{name}.toml", env!("CARGO_MANIFEST_DIR"));
+    let source = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
+    let mut lab = lab();
+    assert!(lab.load(netsplit_scenario::format::text::parse(&source).expect("a scenario")), "{path}");
+    lab
+}
+
 #[derive(Default)]
 struct Tally {
     frames: usize,

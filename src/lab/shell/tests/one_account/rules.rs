@@ -284,7 +284,10 @@ fn caption_covers_red_cards(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>
 fn staleness_fits_the_textbook(_: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let (all, mut check) = (recount.operations(), NoCase);
     let is_checked = |one: &&Operation| recount.window.contains(one.invoked) && one.query.is_none();
-    for read in all.iter().filter(|_| recount.has_plain_values()).filter(is_checked).take(50) {
+    if !recount.has_plain_values() {
+        return NoCase;
+    }
+    for read in all.iter().filter(is_checked).take(50) {
         let Outcome::Read(value @ Some(_)) = read.outcome else { continue };
         let writes =
             || all.iter().filter(|one| one.call.key() == read.call.key() && one.call.writes().is_some());

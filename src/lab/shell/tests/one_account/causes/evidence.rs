@@ -31,7 +31,14 @@ pub(super) const COMMON: [&str; 14] = [
     "failover",
     "lacks",
 ];
-pub(super) const RARE: [&str; 5] = ["stranded", "too few reached", "lag", "destroyed", "concurrent"];
+/// Each with the name of its scenario.
+pub(super) const RARE: [(&str, &str); 5] = [
+    ("stranded", "stranded"),
+    ("too-few-reached", "too few reached"),
+    ("lag", "lag"),
+    ("destroyed", "destroyed"),
+    ("concurrent", "concurrent"),
+];
 
 pub(super) fn events(run: &Run) -> impl DoubleEndedIterator<Item = &Event> {
     run.session.cluster().trace().since(0).iter()

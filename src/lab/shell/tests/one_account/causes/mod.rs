@@ -17,6 +17,7 @@ mod values;
 
 use netsplit_sim::ids::SiteId;
 use netsplit_sim::sites::SiteAction;
+use netsplit_sim::time::Span;
 
 use super::*;
 use crate::design::setup::headline::Phrase;
@@ -183,9 +184,23 @@ fn every_stated_cause_is_real() {
         .chain(&steps::COMMON)
         .chain(&COMMON)
         .filter(|_| seeds.end - seeds.start >= 100);
-    for kind in
-        kinds.chain(evidence::RARE.iter().chain(&steps::RARE).filter(|_| seeds.end - seeds.start >= 500))
-    {
+    for kind in kinds {
         assert!(tally.cases.contains_key(kind), "no case has tested: {kind}");
+    }
+}
+
+/// Random sequences reach these kinds of cause only by luck.
+#[test]
+fn each_rare_cause_is_stated_in_its_scenario_and_is_real() {
+    for (name, kind) in evidence::RARE.into_iter().chain(steps::RARE) {
+        let mut lab = open_case(&format!("cause-{name}"));
+        let last_step = lab.run(Side::A).session.scenario().script.last().expect("it has a script").at;
+        play_to(&mut lab, last_step + Span::from_s(3));
+        let (mut tally, seen) = (Tally::default(), &mut [false; 2]);
+        tally.add(check_headline(&mut lab, true), seen, &[]);
+        stepper::open(&mut lab);
+        tally.add(check_why(&mut lab), seen, &[]);
+        assert!(tally.contradictions.is_empty(), "{name}: {:#?}", tally.contradictions);
+        assert!(tally.cases.contains_key(kind), "{name}: {:#?}", tally.cases);
     }
 }

@@ -13,7 +13,8 @@ use crate::units;
 pub(super) const NEXT: &str =
     "Why? opens at the first step, and Next visits every fault, repair and takeover";
 pub(super) const COMMON: [&str; 6] = [SILENCE, FIRST, STEPPED_DOWN, LEARNED, KEPT, REFUSED];
-pub(super) const RARE: [&str; 2] = [NO_LEADER, FASTER];
+/// Each with the name of its scenario.
+pub(super) const RARE: [(&str, &str); 2] = [("no-leader-heard", NO_LEADER), ("faster", FASTER)];
 
 // The words that state each kind of cause.
 const SILENCE: &str = "had heard nothing from ";
@@ -146,7 +147,7 @@ pub(super) fn check_reasons(run: &Run, step: &Step, start: Time) -> Checks {
     };
     COMMON
         .into_iter()
-        .chain(RARE)
+        .chain(RARE.map(|(_, kind)| kind))
         .filter(|kind| text.contains(kind))
         .map(|kind| (kind, check(kind)))
         .collect()
