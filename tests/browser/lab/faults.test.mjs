@@ -41,7 +41,7 @@ async function choose(page, id) {
   );
 }
 
-test('every protocol can be read and chosen in turn', async () => {
+test('every protocol can be read and chosen in turn, and the run goes on', async () => {
   const page = await openFirstExample(site.browser, site.url);
   await openSettings(page);
   for (const { id, summary, parameters } of sample('protocols in Settings', protocols(), ({ id }) => ['raft', 'quorum'].includes(id))) {
@@ -53,44 +53,36 @@ test('every protocol can be read and chosen in turn', async () => {
     await openTool(page, 'clients');
     assert.ok((await page.locator('[data-contract="writes"]').textContent()).length > 3);
     await expect(page.locator('[data-fault-row]')).toHaveCount(14);
+    await playUntil(page, Number((await run(page)).ns / 1_000_000n) + 20);
     assertClean(page);
   }
   await closePage(page);
 });
 
-test('a message is held by clicking it, and released again', async () => {
-  const page = await openLab(site.browser, site.url, PAIRS);
-  await playUntil(page, 60);
-  const message = await clickMessage(page);
-  assert.equal((await run(page)).playing, false, 'time waits while the menu is read');
-  await page.locator('[data-action="hold"]').click();
-  await page.waitForFunction(() => document.querySelector('[data-playing]').dataset.playing === 'true');
-  await control(page, 'speed').fill('10');
-  const { ns } = await run(page);
-  await playUntil(page, Number(ns / 1_000_000n) + 100);
-  await openTool(page, 'inside');
-  const row = page.locator('[data-message][data-held="true"]');
-  await row.first().waitFor();
-  assert.equal(await row.count(), 1, 'it stands still while everything else went on');
-  assert.equal(await row.getAttribute('data-message'), message);
-  await row.click();
-  // In its menu: the inspector offers the same where the message is selected.
-  await page.getByRole('dialog').locator('[data-action="release"]').click();
-  await page.waitForFunction(() => !document.querySelector('[data-message][data-held="true"]'));
-  assertClean(page);
-  await closePage(page);
-});
-
-test('a finger opens the menu of a moving message at 360 px', async () => {
-  const page = await openLab(site.browser, site.url, PAIRS, { viewport: { width: 360, height: 740 }, touch: true });
-  await playUntil(page, 60);
-  await clickMessage(page, true);
-  assert.equal((await run(page)).playing, false, 'time waits while the menu is read');
-  await page.locator('[data-action="hold"]').click();
-  await page.waitForSelector('[data-playing="true"]');
-  assertClean(page);
-  await closePage(page);
-});
+for (const options of [{ touch: false }, { viewport: { width: 360, height: 740 }, touch: true }]) {
+  test(`a message is held by pressing it and released again, ${options.touch ? 'with a finger at 360 px' : 'with the mouse'}`, async () => {
+    const page = await openLab(site.browser, site.url, PAIRS, options);
+    await playUntil(page, 60);
+    const message = await clickMessage(page, options.touch);
+    assert.equal((await run(page)).playing, false, 'time waits while the menu is read');
+    await page.locator('[data-action="hold"]').click();
+    await page.waitForFunction(() => document.querySelector('[data-playing]').dataset.playing === 'true');
+    await control(page, 'speed').fill('10');
+    const { ns } = await run(page);
+    await playUntil(page, Number(ns / 1_000_000n) + 100);
+    await openTool(page, 'inside');
+    const row = page.locator('[data-message][data-held="true"]');
+    await row.first().waitFor();
+    assert.equal(await row.count(), 1, 'it stands still while everything else went on');
+    assert.equal(await row.getAttribute('data-message'), message);
+    await row.click();
+    // In its menu: the inspector offers the same where the message is selected.
+    await page.getByRole('dialog').locator('[data-action="release"]').click();
+    await page.waitForFunction(() => !document.querySelector('[data-message][data-held="true"]'));
+    assertClean(page);
+    await closePage(page);
+  });
+}
 
 test('a duplicated message is listed twice', async () => {
   const page = await openLab(site.browser, site.url, PAIRS);
@@ -121,6 +113,28 @@ test('a message is dropped from the list by keyboard, and undo brings it back', 
   await page.waitForFunction((count) => document.querySelectorAll('[data-message]').length === count, count - 1);
   await control(page, 'undo').click();
   await page.waitForFunction((hash) => document.querySelector('[data-run-hash]').dataset.runHash === hash, before.hash);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a wiped node knows nothing, and a link carries all of it to the command line', async () => {
+  const page = await openLab(site.browser, site.url, PAIRS);
+  await playUntil(page, 300);
+  await fullMenuOf(page, 'n3');
+  await page.locator('[data-group="lose"] summary').click();
+  await page.locator('[data-action="wipe"]').click();
+  await page.waitForFunction(() => /has no value/.test(document.querySelector('[data-node="n3"]').ariaLabel));
+  await fullMenuOf(page, 'n2');
+  await page.locator('[data-group="clock"] summary').click();
+  const skew = page.locator('[data-setting="skew_ms"] input[type="number"]');
+  await skew.fill('-15');
+  await skew.press('Enter');
+  await page.waitForFunction(() => /15.0 ms behind/.test(document.querySelector('[data-group="clock"]').textContent));
+  await page.keyboard.press('Escape');
+  await control(page, 'share').click();
+  const here = await run(page);
+  const native = JSON.parse(netsplit('run', await control(page, 'link').inputValue(), '--json'));
+  assert.equal(native.hash, here.hash);
   assertClean(page);
   await closePage(page);
 });
@@ -176,6 +190,36 @@ test('what a protocol can be told is told from the menu', async () => {
   }
 });
 
+/** Cuts the node that leads off from the others and waits for another to lead; gives back the old and the new one. */
+async function cutTheLeaderOff(page) {
+  await page.waitForSelector('[data-leads="true"]');
+  const old = await page.locator('[data-leads="true"]').first().getAttribute('data-node');
+  await menuOf(page, old);
+  await page.locator('[data-action="isolate"]').click();
+  const rises = await page.waitForFunction(
+    (old) => [...document.querySelectorAll('[data-leads="true"]')].find((node) => node.dataset.node !== old)?.dataset.node,
+    old,
+    { timeout: 60_000 },
+  );
+  return [old, await rises.jsonValue()];
+}
+
+test('raft loses its leader to a cut, and a new one rises', async () => {
+  const page = await openLab(site.browser, site.url, cluster({ protocol: 'raft', nodes: 5 }));
+  await control(page, 'speed').fill('14');
+  await play(page, true);
+  const [old, risen] = await cutTheLeaderOff(page);
+  await play(page, false);
+  assert.notEqual(old, risen);
+  await openTool(page, 'inside');
+  await page.waitForSelector('.node-rows .role .icon');
+  assert.ok(Number(await page.locator('[data-happened]').getAttribute('data-happened')) > 0, 'elections are noted');
+  await control(page, 'inside-of').selectOption({ label: risen });
+  await page.waitForSelector('.state-details section > .log .cell');
+  assertClean(page);
+  await closePage(page);
+});
+
 /** A script that cuts n1 off from the other nodes, but not from its client, from one millisecond to another. */
 const cutOff = (from, to) =>
   `${['n2', 'n3'].map((other) => `[[script]]\nat_ms = ${from}\naction = "cut"\nbetween = ["n1", "${other}"]`).join('\n\n')}
@@ -205,17 +249,14 @@ test('siblings are seen on the stage, and pressing one tells who wrote both', as
   await closePage(page);
 });
 
-test('Raft’s state is shown, and the whole page is accessible with everything unfolded, wide and narrow', async () => {
+test('the whole page is accessible with everything unfolded, wide and narrow', async () => {
   for (const width of sample('widths', [1280, 360], (width) => width === 360)) {
     const page = await openLab(site.browser, site.url, cluster({ protocol: 'raft', nodes: 3 }), { viewport: { width, height: 740 } });
     await playUntil(page, 1500);
     await openSettings(page);
     assert.deepEqual(await accessibilityProblems(page), [], `${width}`);
     await openTool(page, 'inside');
-    await page.waitForSelector('.node-rows .role .icon');
-    assert.ok(Number(await page.locator('[data-happened]').getAttribute('data-happened')) > 0, 'elections are noted');
     await control(page, 'inside-of').selectOption('0');
-    await page.waitForSelector('.state-details section > .log .cell');
     await menuOf(page, 'n1');
     await page.evaluate(() => document.querySelectorAll('details').forEach((details) => { details.open = true; }));
     assert.deepEqual(await accessibilityProblems(page), [], `${width}`);

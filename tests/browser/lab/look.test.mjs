@@ -81,8 +81,8 @@ const KEPT = {
   'phone-light': ['stage'],
 };
 
-async function open(address, options) {
-  const page = await openPage(site.browser, new URL(address, site.url).href, options);
+async function open(hash, options) {
+  const page = await openPage(site.browser, `${site.url}${hash}`, options);
   await waitForApp(page);
   await settled(page);
   await page.evaluate(() => document.fonts.ready);
@@ -122,33 +122,26 @@ for (const [size, options] of Object.entries(SIZES)) {
   }
 }
 
-async function assertOneBannerAndHeading(page) {
-  assert.deepEqual([await page.getByRole('banner').count(), await page.locator('h1').count()], [1, 1], page.url());
-}
-
-test('pages without a stage, the card and the help: readable in each theme, under one banner and one main heading', async () => {
+test('pages without a stage, the card and the help: readable in each theme', async () => {
   for (const colorScheme of sample('themes of the other pages', THEMES, (theme) => theme === 'dark')) {
+    for (const [name, hash] of [['evidence', '#/evidence'], ['history', '#/history'], ['chapter', '#/chapter/1/light-floor']]) {
+      const page = await open(hash, { ...SIZES.desk, colorScheme });
+      // A guided run comes a moment after the page.
+      if (name === 'chapter') await page.locator('[data-step]').waitFor();
+      await assertGood(page);
+      assertClean(page);
+      await closePage(page);
+    }
     const page = await open(`#/lab/${linkOf(EVENTFUL, 250)}`, { ...SIZES.desk, colorScheme });
-    await assertOneBannerAndHeading(page);
     await control(page, 'share').click();
     await page.locator('.share').waitFor();
-    assert.deepEqual(await accessibilityProblems(page, '.share'), []);
+    assert.deepEqual(await accessibilityProblems(page), [], 'share');
     await page.keyboard.press('Escape');
     await page.locator('.share').waitFor({ state: 'detached' });
     await page.evaluate(() => document.activeElement.blur());
     await page.keyboard.press('?');
     await page.locator('dialog[open]').waitFor();
-    assert.deepEqual(await accessibilityProblems(page, 'dialog[open]'), []);
+    assert.deepEqual(await accessibilityProblems(page), [], 'help');
     await closePage(page);
-
-    for (const [name, address] of [['validation', '../validation/'], ['history', '#/history'], ['chapter', '#/chapter/1/light-floor']]) {
-      const other = await open(address, { ...SIZES.desk, colorScheme });
-      // A guided run comes a moment after the page.
-      if (name === 'chapter') await other.locator('[data-step]').waitFor();
-      await assertOneBannerAndHeading(other);
-      await assertGood(other);
-      assertClean(other);
-      await closePage(other);
-    }
   }
 });

@@ -85,11 +85,7 @@ for (const path of parts) {
     const part = page.frame('netsplit-part');
     await hurry(part, 200);
     for (let presses = 0; !(await page.isVisible('#end-card')); presses += 1) {
-      // Only a step's last picture is checked, so most parts skip the animation that leads to it.
-      await part.waitForFunction((skips) => {
-        if (skips) document.querySelector('.strip [data-control="skip"]')?.click();
-        return document.querySelector('.talk:not([data-state="watching"])') !== null;
-      }, !onAllScreens.includes(path));
+      await part.waitForSelector('.talk:not([data-state="watching"])');
       await onEach(screensOf(path), page, problems, `stop ${presses}`, async () => {
         await settled(part);
         return [...(await layoutProblems(page, '.where')), ...(await layoutProblems(part, 'main'))];
