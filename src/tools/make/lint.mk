@@ -2,7 +2,7 @@
 
 CODE_LINTS := lint-types lint-recorder-types lint-scripts lint-rust
 OTHER_LINTS := lint-dependencies lint-workflows lint-docs
-.PHONY: lint-code $(CODE_LINTS) $(OTHER_LINTS)
+.PHONY: lint-code shared-lint-tools $(CODE_LINTS) $(OTHER_LINTS)
 
 format: have-rust
 	@$(STAGE) 'formatting' cargo fmt --all --check
@@ -11,6 +11,9 @@ lint: lint-code $(OTHER_LINTS)
 	$(SUMMARY)
 
 lint-code: $(CODE_LINTS)
+
+# The tests need these too, so `.ci/run` sets them up before it runs both side by side.
+shared-lint-tools: $(NODE_MODULES) $(CODEMIRROR)
 
 lint-types: $(NODE_MODULES) $(CODEMIRROR)
 	@$(STAGE) 'tsc' tests/browser/node_modules/.bin/tsc --project tests/browser
