@@ -24,6 +24,12 @@ export function startServer(options) {
 /** The browsers in which the lab loads its tools as it starts. The release tests start their own, and wait for the tools as a visitor does. */
 const preloading = new WeakSet();
 
+/**
+ * A test's page lasts seconds, so it isn't worth optimising much of its WebAssembly, or validating the functions that it never calls.
+ * Frames are also cheaper without a process for the GPU. Benchmarks keep the defaults, which visitors have.
+ */
+const FOR_SHORT_VISITS = ['--js-flags=--wasm-tiering-budget=200000000 --wasm-lazy-validation', '--in-process-gpu'];
+
 /** The site and a browser for all tests of a file; both are there once its first test runs. `url` is the lab's page, or another. */
 export function useSite({ page = 'lab/' } = {}) {
   const site = { url: '', server: null, browser: null };
@@ -31,7 +37,7 @@ export function useSite({ page = 'lab/' } = {}) {
     // With a cache, as on a real host, the browser reuses the scripts and style sheets that it has parsed.
     site.server = await startServer({ maxAge: 600 });
     site.url = site.server.url + page;
-    site.browser = await launch();
+    site.browser = await launch(FOR_SHORT_VISITS);
     preloading.add(site.browser);
   });
   after(async () => {
@@ -42,7 +48,7 @@ export function useSite({ page = 'lab/' } = {}) {
 }
 
 /** Starts a browser with a fresh profile. */
-export function launch() {
+export function launch(moreArgs = []) {
   return chromium.launch({
     executablePath: browserPath(),
     // Whatever the browser keeps beside its profile stays in the checkout.
@@ -57,6 +63,7 @@ export function launch() {
       '--disable-component-update',
       '--disable-sync',
       '--disable-dev-shm-usage', // containers have a small /dev/shm
+      ...moreArgs,
     ],
   });
 }
