@@ -1,4 +1,4 @@
-//! What comes before every Copy, Share and Save, and the copying that involves more than one feature.
+//! Prepares the lab for every Copy, Share and Save, and does the copying that involves more than one feature.
 
 use super::{Lab, texts};
 use crate::state::page::effect::Effect;

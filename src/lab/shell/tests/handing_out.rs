@@ -1,4 +1,4 @@
-//! What is copied has the last edit, and an assignment isn't handed out before its cluster is clear.
+//! A copied text has the last edit, and an assignment isn't handed out before its cluster is chosen.
 
 use netsplit_gradebook::assignment::goals::KINDS;
 use netsplit_gradebook::assignment::marks::Mark;
