@@ -9,6 +9,9 @@ SEED_PERCENT ?= $(if $(filter all,$(SUITE)),100,20)
 export NETSPLIT_SEED_PERCENT := $(SEED_PERCENT)
 # The same cases each time, so that a red test is about the change. `cargo test` by itself draws new ones.
 export PROPTEST_RNG_SEED ?= 1
+ifeq ($(NETSPLIT_PROFILE),full)
+export RUSTC_WRAPPER ?= $(CURDIR)/.ci/rustc
+endif
 export NETSPLIT_CLI := $(or $(CARGO_TARGET_DIR),$(CURDIR)/target)/$(PROFILE_FOLDER)/netsplit
 export NETSPLIT_ENGINE := $(CURDIR)/$(QUICKJS)/quickjs.wasm
 
