@@ -240,7 +240,8 @@ pub(super) fn is_stale(all: &[Operation], read: &Operation) -> bool {
             && matches!(one.outcome, Outcome::Written | Outcome::Swapped)
             && one.version.is_some()
     };
-    let writes = || all.iter().filter(is_known);
+    let writes: Vec<&Operation> = all.iter().filter(is_known).collect();
+    let writes = || writes.iter().copied();
     // After a wipe, two writes can have the same version.
     let has_its_value = |one: &&Operation| matches!(read.outcome, Outcome::Read(found @ Some(_)) if one.call.writes() == found);
     let source = writes().find(has_its_value).or_else(|| writes().find(|one| one.version == read.version));
