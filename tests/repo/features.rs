@@ -20,7 +20,7 @@ fn modules(folder: &Path) -> BTreeMap<String, String> {
         .collect()
 }
 
-fn code(path: &Path) -> String {
+pub(super) fn code(path: &Path) -> String {
     if path.file_stem().is_some_and(|name| name == "tests") {
         return String::new();
     }

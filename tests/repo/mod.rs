@@ -5,3 +5,4 @@ mod features;
 mod includes;
 mod protocol_layout;
 mod protocol_names;
+mod views;

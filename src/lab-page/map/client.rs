@@ -13,6 +13,7 @@ use crate::state::widgets::lazy::SHARDING;
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::shapes::{px, rect, translate};
 use crate::state::widgets::value_tile::{self, side_by_side};
+use netsplit_lab::explain::stepper;
 
 const FACE: f64 = 23.0;
 const CORNER: f64 = 16.0;
@@ -57,7 +58,7 @@ pub(super) fn client(mark: &ClientMark, picture: &MapPicture, prefix: &str, hand
     let label = match (mark.trouble, handle) {
         (Some(trouble), Some(handle)) if !mark.is_small || picture.is_tiled => {
             let (onclick, onkeydown) = handle.press_or_key(move |lab, side| {
-                lab.explain.stepper.open(&mut lab.workspace, side, trouble.subject());
+                stepper::open(&mut lab.workspace, side, trouble.subject());
             });
             html! {
                 <g class="why-button" role="button" data-why={endpoint.name.clone()} {onclick} {onkeydown}

@@ -15,7 +15,7 @@ use crate::map::canvas::Painter;
 use crate::map::menu::MenuView;
 use crate::state::browser::diagram_input::{Watch, watch};
 use crate::state::browser::platform;
-use crate::state::widgets::lazy::{self, SHARDING};
+use crate::state::widgets::lazy::SHARDING;
 use crate::state::widgets::prelude::*;
 
 /// With more messages in flight, the labels of nodes and clients change on nearly every frame.
@@ -90,15 +90,15 @@ impl MapHost {
         std::mem::replace(&mut self.carried, carried) != self.carried || is_new
     }
 
-    /// The title is for comparisons.
-    pub(crate) fn view(&self, handle: &Handle, title: Option<&String>) -> Html {
+    /// The title is for comparisons. `layer` is a view's drawing on the map.
+    pub(crate) fn view(&self, handle: &Handle, title: Option<&String>, layer: Html) -> Html {
         let Some(picture) = &self.picture else { return html! {} };
         let handle = handle.for_map(self.handle.target());
 
         html! {
             <MapView picture={picture.clone()} handle={handle.clone()} prefix={self.prefix} title={title.cloned().unwrap_or_default()}
                 canvas={self.canvas.clone()} ground={self.element.clone()} band={SHARDING.get().map(|code| (code.band)(&handle)).unwrap_or_default()}>
-                { for lazy::here().filter(|_| handle.read().explain.follow.is_open()).map(|tools| (tools.follow_arrows)(&handle)) }
+                { layer }
                 if let Some(carried) = &self.carried {
                     <svg class="layer carried" viewBox={format!("0 0 {:.0} {:.0}", picture.size.width, picture.size.height)} aria-hidden="true">
                         { carried.clone() }</svg>

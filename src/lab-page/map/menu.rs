@@ -4,10 +4,10 @@ use std::mem::take;
 
 use gloo::utils::document;
 use netsplit_lab::design::setup::topology;
-use netsplit_lab::explain::follow::Choice;
 use netsplit_lab::map::menu::model::Menu;
 use netsplit_lab::map::menu::placement;
 use netsplit_lab::state::geometry::{Rect, Size};
+use netsplit_lab::state::views::Choice;
 use netsplit_lab::state::workspace::locks::Lock;
 use netsplit_lab::teach::assignments::refusals;
 use netsplit_sim::action::Action;
@@ -29,6 +29,7 @@ use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::options;
 use crate::state::widgets::tables::facts;
 use crate::state::widgets::texts::MORE_CHOICES;
+use netsplit_lab::state::views;
 
 /// Takes the focus when it opens. Escape closes it.
 #[component]
@@ -175,7 +176,7 @@ fn rest(lab: &Lab, target: Target, menu: &mut Menu, handle: &Handle) -> Html {
 /// Offers to follow a client's latest request.
 fn follow_item(lab: &Lab, target: Target, handle: &Handle) -> Option<Html> {
     let Target::Endpoint(endpoint) = target else { return None };
-    let client = endpoint.client().filter(|_| lab.workspace.can_follow_requests())?;
+    let client = endpoint.client().filter(|_| lab.workspace.can_show(views::Kind::Request))?;
     let latest = handle.press(move |lab, _| lab.follow_request(Choice::Latest(client)));
     Some(single("follow", texts::FOLLOW.to_owned(), texts::FOLLOW_HINT.to_owned(), false, latest))
 }

@@ -12,6 +12,7 @@ use crate::results::status::why_button;
 use crate::state::widgets::icons::result_icon;
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::terms::word;
+use netsplit_lab::explain::stepper;
 
 pub(crate) const PANEL: PanelView = PanelView::new::<ResultsPanel>(Panel::RESULTS, texts::RESULTS_TAB);
 
@@ -91,7 +92,7 @@ fn row(check: &CheckResult, lost: Option<Html>, offers_why: bool, handle: &Handl
             <span class="actions">
                 <button type="button" class="text" onclick={handle.press(move |lab, _| lab.results.checks.toggle(name))}
                     aria-label={texts::details_of(check.title)} aria-expanded={check.open.to_string()} aria-controls={id.clone()}>{ texts::DETAILS }</button>
-                if offers_why && is_violated { { why_button(handle.press(move |lab, side| lab.explain.stepper.open(&mut lab.workspace, side, Subject::Violation(name)))) } }
+                if offers_why && is_violated { { why_button(handle.press(move |lab, side| stepper::open(&mut lab.workspace, side, Subject::Violation(name)))) } }
             </span>
             <div class="finding" {id}>
                 if !check.sentence.is_empty() { <p>{ check.sentence.trim_end_matches('.').to_owned() }{ "." }</p> }

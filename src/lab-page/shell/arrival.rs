@@ -2,7 +2,7 @@
 
 use gloo::events::EventListener;
 use gloo::utils::document;
-use netsplit_lab::state::page::downloads::Needs;
+use netsplit_lab::state::downloads::Needs;
 use netsplit_lab::teach::present::STORED_SCREEN;
 use netsplit_lab::{Route, design::setup, teach::unfinished};
 

@@ -1,14 +1,13 @@
-//! The result of a run: one headline, the meters, the table of two designs or the year, and the buttons. The lab, slides, embeds
-//! and scenes all show this column.
+//! The column of a stacked view: one headline, the view's body, and its buttons. The lab, slides, embeds and scenes all show it.
 
 use netsplit_lab::results::status::result::{Headline, Hold};
 use netsplit_lab::results::status::{Status, Tone};
 use netsplit_lab::state::page::emphasis::{plain, split_lead};
 
-use crate::explain::watch;
-use crate::results::meters::list;
+use super::views;
+use crate::results::buttons::Buttons;
 use crate::results::status::{self, marked, texts, use_repairs, use_speech};
-use crate::state::widgets::lazy::{self, SHARDING};
+use crate::results::views::Column;
 use crate::state::widgets::prelude::*;
 
 /// In characters. Longer texts get a smaller font.
@@ -18,25 +17,11 @@ const SHORT_CAUSE: usize = 80;
 
 /// False in a scene and on a slide whose captions tell the story, and while a class predicts the result.
 fn has_headline(lab: &Lab) -> bool {
-    let has_captions = lab.teach.present.has_other_view() && !lab.teach.present.shows_outcome();
-    lab.page().has_tools() || lab.workspace.shows_results(lab.shown_side()) && !has_captions
+    lab.workspace.shows_results(lab.shown_side()) && lab.page().allowed().headline
 }
 
 pub(super) fn is_empty(lab: &Lab) -> bool {
     !has_headline(lab) && !lab.shows_meters()
-}
-
-/// A followed request takes the whole column.
-pub(super) fn has_table(lab: &Lab) -> bool {
-    lab.compare.trade.has_table() && !lab.hides_table() && has_headline(lab) && !lab.explain.follow.is_open()
-}
-
-pub(super) fn has_trend(lab: &Lab) -> bool {
-    lab.shows_trend() && has_headline(lab)
-}
-
-pub(super) fn has_year(lab: &Lab) -> bool {
-    lab.shows_year() && has_headline(lab)
 }
 
 #[component]
@@ -48,79 +33,36 @@ pub(super) fn ResultColumn(HandleProps { handle }: &HandleProps) -> Html {
         let latest = has_headline(lab).then(|| lab.result_headline())??;
         Some(hold.borrow_mut().follow(latest, lab.run(Side::A), lab.clock()))
     });
-    if has_year(&handle.read()) {
-        let lab = &mut *handle.write();
-        let words = headline.as_ref().map(words).unwrap_or_default();
-        let sentences = headline.filter(|_| lazy::wanted().is_some()).map(|headline| single(lab, headline));
-        return html! {
-            <>
-                <section class="result" id="status" tabindex="-1" aria-label={texts::STATUS} data-result-headline="">
-                    { sentences.unwrap_or_default() }{ speech(lab, words) }
-                </section>
-                { lazy::show(|tools| tools.year_column, handle) }
-            </>
-        };
-    }
-    let tone = headline.as_ref().map_or(Tone::Plain, |headline| headline.status.tone);
-    let has_meters = handle.read().shows_meters() && !has_table(&handle.read()) && !has_trend(&handle.read());
-    let meters = has_meters.then(|| list::in_column(handle, tone, watch::picture));
-    let moved_keys = SHARDING
-        .get()
-        .filter(|_| headline.is_some() && !has_trend(&handle.read()))
-        .map(|code| (code.move_meters)(handle));
-    let switches = lazy::here()
-        .filter(|_| headline.is_some() && handle.read().has_pin())
-        .map(|tools| (tools.column_switches)(handle));
+    let Column::BelowHeadline { body, buttons } = views::top(&handle.read()).column else {
+        return Html::default();
+    };
+    let status = headline.as_ref().map(|headline| &headline.status);
+    let body = body(handle, status.map_or(Tone::Plain, |status| status.tone));
+    let buttons = buttons(handle, Buttons::of_run(handle, status, repairs));
     let lab = &mut *handle.write();
     let mut words = String::new();
-    let (sentences, main_button) = match headline {
-        None => (None, Html::default()),
-        Some(_) if lab.is_comparing() => (
-            Some(
-                Side::BOTH.into_iter().map(|side| status::sentence(lab, side, handle, &mut words)).collect(),
-            ),
-            Html::default(),
-        ),
-        Some(headline) => {
-            words = self::words(&headline);
-            let why = headline.status.why;
-            (Some(single(lab, headline)), status::why_or_skip(lab, Side::A, why, handle))
+    let sentences = headline.map(|headline| {
+        if lab.is_comparing() {
+            return Side::BOTH
+                .into_iter()
+                .map(|side| status::sentence(lab, side, handle, &mut words))
+                .collect();
         }
-    };
-    let tools = lazy::here();
-    let (capacity, offers_capacity) = SHARDING
-        .get()
-        .filter(|_| lab.page().has_tools() && !has_trend(lab))
-        .and_then(|code| (code.capacity_button)(lab, handle))
-        .unwrap_or_default();
-    let has_offer = lab.compare.trade.has_button() && !has_trend(lab)
-        || lab.explain.watch.offer().is_some()
-        || offers_capacity;
-    // An offer's small line keeps its room while there is a fault.
-    let actions = classes!(
-        "actions",
-        has_offer.then_some("with-offer"),
-        (has_offer || repairs.count > 0).then_some("tall"),
-        (repairs.count > 1).then_some("many")
-    );
-    let is_brief = lab.workspace.shows_load() || lab.workspace.shows_shards() || lab.workspace.is_watching();
+        words = self::words(&headline);
+        single(lab, headline)
+    });
+    let workspace = &lab.workspace;
+    let is_brief = workspace.shows_load()
+        || workspace.is_watching()
+        || workspace.shows_shards() && !workspace.top().traits().is_timeless;
     html! {
         <>
-            if let Some(sentences) = sentences.clone() {
+            if let Some(sentences) = sentences {
                 <section class={classes!("result", is_brief.then_some("brief"))} id="status" tabindex="-1" aria-label={texts::STATUS} data-result-headline="">
                     { sentences }{ speech(lab, words) }
                 </section>
             }
-            { moved_keys.unwrap_or_default() }
-            { meters.unwrap_or_default() }
-            if let Some(tools) = tools.filter(|_| has_table(lab)) { { (tools.designs_table)(handle) } }
-            if let Some(tools) = tools.filter(|_| has_trend(lab)) { { (tools.trend_column)(handle) } }
-            { switches.unwrap_or_default() }
-            <div class={actions} onclick={repairs.hold}>
-                if let Some(tools) = tools.filter(|_| !has_trend(lab)) { { (tools.trade_button)(handle) } }
-                { capacity }
-                if sentences.is_some() { { status::offers(lab, handle) }{ repairs.buttons }{ main_button } }
-            </div>
+            { body }{ buttons }
         </>
     }
 }

@@ -1,10 +1,11 @@
-//! The row of controls below the map: the load and the choice of keys, or else the pinned setting or the year's uptime; “Watch one key” and Add.
+//! The row of controls below the map: the load and the choice of keys, or else the top view's own; “Watch one key” and Add.
 
 use netsplit_lab::compare::year;
 use netsplit_lab::design::load;
 use netsplit_lab::design::sharding::actions::can_change_membership;
-use netsplit_lab::state::page::downloads::Needs;
+use netsplit_lab::state::downloads::Needs;
 
+use super::views;
 use crate::design::load::texts;
 use crate::design::membership;
 use crate::explain::watch;
@@ -15,16 +16,17 @@ use crate::state::widgets::prelude::*;
 /// In a comparison the controls change both runs.
 #[component]
 pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
-    let (has_year, can_open_year) = handle.look(|lab, _| (lab.shows_year(), year::can_open(&lab.workspace)));
-    let is_pinned = handle.look(|lab, _| lab.has_pin()) || has_year;
+    let of_view = views::top(&handle.read()).controls;
+    let of_view = of_view(handle);
+    let (is_pinned, can_open_year) = (of_view.is_some(), year::can_open(&handle.read().workspace));
     let (is_open, can_toggle, has_shards, can_add) = handle.look(|lab, _| {
         let workspace = &lab.workspace;
         let has_shards = workspace.runs.sides().iter().any(|side| can_change_membership(workspace, *side));
         // The watched key's bar has the button then.
         let can_add = membership::can_add(lab) && !workspace.is_watching();
-        (workspace.shows_load() && !is_pinned, load::can_toggle(workspace, is_pinned), has_shards, can_add)
+        (workspace.shows_load() && !is_pinned, load::can_toggle(workspace), has_shards, can_add)
     });
-    let can_watch = watch::can_start(&handle.read()) && !has_year;
+    let can_watch = netsplit_lab::explain::watch::can_open(&handle.read().workspace);
     let class = classes!(
         "control-row",
         is_open.then_some("open"),
@@ -41,7 +43,7 @@ pub(crate) fn ControlRow(HandleProps { handle }: &HandleProps) -> Html {
                 </button>
             } else if is_open { <span class="load-name">{ texts::LOAD }</span> }
             { for is_open.then(lazy::wanted).flatten().map(|tools| (tools.load_controls)(handle)) }
-            { for lazy::here().filter(|_| is_pinned).map(|tools| (if has_year { tools.year_slider } else { tools.pinned_slider })(handle)) }
+            { for of_view }
             if can_open_year {
                 <button type="button" id="year" class={classes!("text", "map-link", handle.read().run(Side::A).has_sites().then_some("on-world"))} data-control="year" title={texts::YEAR_HELP} onclick={open_year(handle)}>{ texts::RUN_A_YEAR }</button>
             }
@@ -63,7 +65,7 @@ pub(crate) fn menu_items(lab: &Lab, handle: &Handle) -> Html {
         <>
             if membership::can_add(lab) { { phone_item("more-add", texts::ADD, add) } }
             if year::can_open(&lab.workspace) { { phone_item("more-year", texts::RUN_A_YEAR, open_year(handle)) } }
-            if load::can_toggle(&lab.workspace, lab.has_pin()) && !lab.workspace.shows_load() {
+            if load::can_toggle(&lab.workspace) && !lab.workspace.shows_load() {
                 { phone_item("more-load", texts::CHANGE_THE_LOAD, handle.press(|lab, _| load::toggle(&mut lab.workspace))) }
             }
         </>

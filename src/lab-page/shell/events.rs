@@ -3,6 +3,7 @@
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::Interval;
 use gloo::utils::window;
+use netsplit_lab::shell::Escape;
 use netsplit_lab::state::page::keystroke::MapKey;
 use netsplit_lab::state::playback::{self, bookmarks, branches};
 use netsplit_lab::state::workspace::saved_runs;
@@ -22,11 +23,11 @@ use crate::state::widgets::{hand_out, lazy, unconfirmed};
 /// How often runs are stored, if they have changed. Encoding a run as a link takes a few milliseconds.
 const STORE_EVERY_MS: u32 = 3_000;
 
-/// The command for a key press. A stroke's Escape and a presentation's keys take precedence.
+/// The command for a key press. A gesture's Escape and a presentation's keys take precedence.
 pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
     // A pointer's stroke leaves the focus wherever it was.
-    if event.key() == "Escape" && [Side::A, Side::B].iter().any(|side| lab.maps[*side].is_cutting()) {
-        return Some(Request::new(To::Each, |lab, side| lab.maps[side].cancel(&mut lab.workspace)));
+    if event.key() == "Escape" && matches!(lab.escape_target(), Some(Escape::Gesture(_))) {
+        return request(|lab, _| lab.escape());
     }
     let is_menu_open = menus::is_any_open(lab);
     // An open menu takes only characters, so a presentation remote's keys still work.
@@ -61,11 +62,7 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent, is_menu_open: bool) -> Option<Requ
     }
     let target = on.as_ref().and_then(|on| platform::target_of(&on.id()));
     let of_b = on.as_ref().is_some_and(|on| on.id().starts_with(platform::OF_B));
-    // Escape on the map would only clear the selection.
-    let ends_following = lab.explain.follow.is_open() && event.key() == "Escape" && !lab.is_holding();
-    let skips =
-        event.key() == "Escape" && lab.explain.slowdown(&lab.workspace).is_some() && !lab.is_holding();
-    if let Some(on) = target.filter(|_| !ends_following && !skips)
+    if let Some(on) = target
         && let Some(pushed) = key.find(|sign| map_key(sign, key.shift))
     {
         let fine = key.shift;
@@ -73,33 +70,18 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent, is_menu_open: bool) -> Option<Requ
             lab.maps[side].press_key(&mut lab.workspace, on, pushed, fine);
         }));
     }
-    let steps = lab.explain.stepper.is_open() && !is_menu_open && !matches!(tag.as_str(), "input" | "select");
+    let has_steps = lab.workspace.front().traits().has_steps
+        && !is_menu_open
+        && !matches!(tag.as_str(), "input" | "select");
     let closed = key.find(|sign| match sign {
-        "Escape" if lab.maps[Side::A].menu().is_some() => {
-            request(|lab, side| lab.maps[side].close_menu(&mut lab.workspace))
-        }
-        "Escape" if lab.design.headline.open_menu().is_some() => {
-            request(|lab, _| lab.design.headline.close_menu(&mut lab.workspace.out))
-        }
-        "Escape" if lab.teach.share.card().is_some() => request(|lab, _| lab.teach.share.close()),
-        "Escape" if lab.explain.stepper.is_open() => {
-            request(|lab, _| lab.explain.stepper.close(&mut lab.workspace))
-        }
-        "ArrowLeft" | "ArrowRight" if steps => {
+        "Escape" if lab.escape_target().is_some() => request(|lab, _| lab.escape()),
+        "ArrowLeft" | "ArrowRight" if has_steps => {
             let is_forward = sign == "ArrowRight";
-            request(move |lab, _| _ = lab.explain.stepper.go(&mut lab.workspace, is_forward))
-        }
-        "Escape" if lab.maps[Side::A].is_dragging_chip() => {
-            request(|lab, side| lab.maps[side].cancel(&mut lab.workspace))
-        }
-        "Escape" if skips => request(|lab, _| lab.explain.skip(&mut lab.workspace)),
-        "Escape" if ends_following => request(|lab, _| lab.explain.follow.close(&mut lab.workspace)),
-        "Escape" if lab.run(Side::A).pointed.chosen.is_some() => {
-            request(|lab, side| lab.run_mut(side).pointed.select_key(None))
+            request(move |lab, _| _ = lab.works.turn(&mut lab.workspace, is_forward))
         }
         _ => None,
     });
-    let is_off = !lab.page().shortcuts || is_menu_open || tag == "select" || lab.page().route.is_page();
+    let is_off = !lab.page().shortcuts || is_menu_open || tag == "select" || !lab.page().has_map();
     if closed.is_some() || is_off {
         return closed;
     }
@@ -156,7 +138,7 @@ fn map_key(key: &str, shift: bool) -> Option<MapKey> {
         "ArrowUp" => MapKey::Up,
         "ArrowDown" => MapKey::Down,
         "Enter" => MapKey::Enter,
-        "Escape" => MapKey::Escape,
+
         "ContextMenu" | "m" => MapKey::Menu,
         "x" => MapKey::Cut,
         "F10" if shift => MapKey::Menu,

@@ -25,17 +25,19 @@ pub(crate) mod tabs;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod tools;
+mod views;
 
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::{Interval, Timeout};
 use netsplit_lab::Route;
-use netsplit_lab::results::status::long_note;
+use netsplit_lab::results::status::{long_note, note_applies};
 use netsplit_lab::shell::Download;
+use netsplit_lab::state::downloads::Needs;
 use netsplit_lab::state::examples::experiments;
 use netsplit_lab::state::geometry::Size;
-use netsplit_lab::state::page::downloads::Needs;
 use netsplit_lab::state::page::effect::Effect;
+use netsplit_lab::state::page::host::Host;
 use netsplit_lab::state::page::outbox::Tone;
 use netsplit_lab::state::page::route::Embedded;
 use netsplit_scenario::Session;
@@ -45,10 +47,6 @@ use yew::html::Scope;
 
 use crate::design::setup::flaw;
 use crate::design::setup::headline::Headline;
-use crate::explain::follow;
-use crate::explain::stepper;
-use crate::explain::watch::WatchBar;
-use crate::explain::watch::rows::ClientRows;
 use crate::map::host::MapHost;
 use crate::shell::announcer::LiveRegion;
 use crate::shell::caption::Caption;
@@ -173,13 +171,17 @@ impl Shell {
         let has_panel = has_tools && tabs::open(&lab).is_some();
         let (route, shares) = (lab.page().route.clone(), lab.teach.share.card().is_some());
         let embedded = embed_foot(&lab);
+        let (is_scene, is_embed) =
+            (lab.page().hosting.scene().is_some(), matches!(lab.page().hosting.host, Host::Embed));
+        let (has_map, top, front) = (lab.page().has_map(), lab.workspace.top(), lab.workspace.front());
+        let has_time_bar = !front.traits().is_timeless;
         let embeds_diagram = matches!(route, Route::Embed(_, Embedded::Diagram));
         let has_crash = lab.shown_run().frame.nodes.iter().any(|node| node.status == Status::Down);
         let class = classes!(
             "lab",
-            route.is_chapter().then_some("guided"),
+            is_scene.then_some("guided"),
             lab.teach.guided.is_crowded(&lab.workspace).then_some("crowd"),
-            route.is_embed().then_some("in-embed"),
+            is_embed.then_some("in-embed"),
             matches!(route, Route::Embed(_, Embedded::Meters)).then_some("with-strips"),
             embeds_diagram.then_some("with-diagram"),
             titles.is_some().then_some("comparing"),
@@ -187,15 +189,11 @@ impl Shell {
             lab.teach.present.hides_run().then_some("hides-run"),
             lab.teach.present.hides().then_some("hides"),
             // Classes, because selectors with `:has()` make the browser restyle much of the page at every frame.
-            lab.explain.stepper.is_open().then_some("stepping"),
-            lab.explain.follow.is_open().then_some("following"),
+            views::class(&lab),
             lab.workspace.is_watching().then_some("watching"),
             // A scene that leads here names the button to press.
-            (has_tools && lab.shown_run().is_from_scene() && !column::has_table(&lab))
+            (has_tools && lab.shown_run().is_from_scene() && !top.traits().compares_designs)
                 .then_some("buttons-first"),
-            column::has_table(&lab).then_some("with-designs"),
-            column::has_year(&lab).then_some("with-year"),
-            column::has_trend(&lab).then_some("with-trend"),
             has_tools.then_some("with-tools"),
             lab.workspace.shows_shards().then_some("with-shards"),
             lab.assignment().map(|_| "with-goals"),
@@ -218,56 +216,53 @@ impl Shell {
                 if !lab.page().is_embedded() { <Header handle={page.clone()} /> }
                 { lazy::here().map(|tools| (tools.unfinished_offer)(&page)).unwrap_or_default() }
                 if lab.teach.present.is_on() || lab.teach.present.is_preparing() { { lazy::show(|tools| tools.present, &page) } }
-                if route.is_page() { { notices() } }
+                if !has_map { { notices() } }
                 if shares { { lazy::show(|tools| tools.share, &page) } }
                 if lab.teach.assignments.asks_for_cluster() { { lazy::show(|tools| tools.cluster_choice, &page) } }
                 if route.is_evidence() { { lazy::show(|tools| tools.evidence, handle) } }
                 if route.is_history() { { lazy::show(|tools| tools.history, handle) } }
                 if route.is_task_page() { { lazy::show(|tools| tools.task_page, &page) } }
                 // It stays in the document while another page is shown, because its elements are observed.
-                <main {class} hidden={route.is_page()}>
+                <main {class} hidden={!has_map}>
                     // A presentation and the other pages have a heading of their own.
-                    if !lab.teach.present.is_on() && !route.is_page() { <h1 class="unseen">{ heading }</h1> }
+                    if !lab.teach.present.is_on() && has_map { <h1 class="unseen">{ heading }</h1> }
                     <div class="middle">
-                        if route.is_embed() { { embed_caption(&lab) } }
+                        if is_embed { { embed_caption(&lab) } }
                         if has_tools && titles.is_none() { <Headline handle={handle.clone()} /> }
-                        if !has_tools && titles.is_none() && !route.is_chapter() { { flaw::warning(&lab, handle) } }
+                        if !has_tools && titles.is_none() && !is_scene { { flaw::warning(&lab, handle) } }
                         if titles.is_some() { { lazy::show(|tools| tools.compare_bar, handle) } }
-                        if !embeds_diagram && !route.is_chapter() { <WatchBar handle={page.clone()} /> }
+                        if !embeds_diagram { { views::part(&page, top, |code| code.above_map) } }
                         <div class="stages" inert={lab.preview_progress().is_some()}>
                             { for self.maps.iter().enumerate().map(|(side, host)| {
-                                host.view(handle, titles.as_ref().map(|titles| &titles[side]))
+                                let layer = views::part(&page, front, |code| code.on_map);
+                                host.view(handle, titles.as_ref().map(|titles| &titles[side]), layer)
                             }) }
                         </div>
-                        if !embeds_diagram { <ClientRows handle={handle.clone()} /><ControlRow handle={page.clone()} /> }
+                        if !embeds_diagram { { views::part(&page, top, |code| code.below_map) }<ControlRow handle={page.clone()} /> }
                         if embeds_diagram { { lazy::show(|tools| tools.diagram, &page) } }
                         if lab.teach.present.is_on() { { lazy::show(|tools| tools.presentation, &page) } }
-                        <div class="caption-row" hidden={route.is_chapter() && lab.workspace.out.notices().is_empty()}>
+                        <div class="caption-row" hidden={is_scene && lab.workspace.out.notices().is_empty()}>
                             if let Some(note) = long_note(&lab.workspace) { { run_note(&lab, note) } }
                             <Caption handle={handle.clone()} />
-                            if !route.is_page() && !has_tools { { notices() } }
+                            if has_map && !has_tools { { notices() } }
                         </div>
                         if !has_tools { { script_errors() } }
                         <LockedLine handle={page.clone()} />
-                        if !route.is_chapter() && !has_tools && !lab.shows_year() { { time_bar() } }
+                        if !is_scene && !has_tools && has_time_bar { { time_bar() } }
                         <p class="on-paper">{ texts::OPEN_THIS_RUN }<a ref={self.address.clone()}></a></p>
                         { for embedded }
                     </div>
-                    <div class="results" hidden={column::is_empty(&lab) && !lab.explain.stepper.is_open()}>
-                        if has_tools && !lab.shows_year() { { time_bar() } }
+                    <div class="results" hidden={column::is_empty(&lab) && front == top}>
+                        if has_tools && has_time_bar { { time_bar() } }
                         if has_tools { { script_errors() } }
                         if has_tools && lab.assignment().is_some() { { lazy::show(|tools| tools.assignment, handle) } }
-                        if lab.explain.follow.is_open() {
-                            { follow::caption_frame(&page) }
-                            { follow::waterfall_frame(&page) }
-                        } else if !column::is_empty(&lab) { <column::ResultColumn handle={page.clone()} /> }
-                        { stepper::frame(&lab, &page) }
+                        { views::column(&page) }
                         // Here they don't move the map when they come and go.
                         if has_tools { { notices() } }
                     </div>
-                    if route.is_chapter() { { lazy::show(|tools| tools.strip, &page) } }
+                    if is_scene { { lazy::show(|tools| tools.strip, &page) } }
                     if has_tools { <Tabs handle={handle.clone()} /> }
-                    if lab.teach.present.is_on() && !route.is_chapter() { { lazy::show(|tools| tools.side_column, handle) } }
+                    if lab.teach.present.is_on() && !is_scene { { lazy::show(|tools| tools.side_column, handle) } }
                 </main>
                 // Always exactly one child: with an extra one, Yew would rebuild the map without its listeners.
                 if let Some(tools) = tools_for_help { { (tools.help)(&page) } } else if lab.page().help { { lazy::placeholder() } }
@@ -302,7 +297,7 @@ fn run_note(lab: &Lab, note: &str) -> Html {
     };
     html! {
         <p class="run-note" data-experiment={experiment.id}>
-            <b>{ experiment.question }</b>{ " " }{ note }
+            <b>{ experiment.question }</b>{ " " }{ if note_applies(&lab.workspace) { note } else { "" } }
             if let Some(next) = experiment.next() {
                 { " " }<a href={Route::Experiment(next.id.to_owned()).print()} data-control="next-experiment">{ texts::next_experiment(next.name) }</a>
             }

@@ -1,5 +1,5 @@
 //! Downloads the modules that the deployed lab doesn't start with: one for each protocol, one for [sharding](super::sharding_code),
-//! one for [scripting](super::scripting_code), the [tools](super::tools), the views of [assignments], and the
+//! one for [scripting](super::scripting_code), one for a watched key, the [tools](super::tools), the views of [assignments], and the
 //! [worker's code](in_worker).
 //!
 //! The build splits the program at the functions in this file. Code that is reached only through one of them goes into its
@@ -8,13 +8,14 @@
 //! Duplicated code adds to every download. So keep generic code thin, use the shared sort in `sim/collections/sorting.rs` where speed
 //! doesn't matter, and make a table of functions a `static`, because a `const` is compiled again in each crate that uses it.
 
+use netsplit_lab::state::downloads::Needs;
 use netsplit_lab::state::on_demand::has_scripting;
-use netsplit_lab::state::page::downloads::Needs;
+use netsplit_lab::state::views::Kind;
 use netsplit_lab::state::workspace::saved_runs;
 use netsplit_protocols::on_demand;
 
 use super::tools::TOOLS;
-use super::{scripting_code, sharding_code};
+use super::{scripting_code, sharding_code, views};
 use crate::state::browser::platform;
 use crate::state::widgets::lazy::{self, State};
 use crate::state::worker::in_worker;
@@ -22,12 +23,15 @@ use crate::teach::assignments;
 
 /// Makes the code of the first module available.
 pub(crate) fn provide_built_in() {
+    views::provide_first();
     if cfg!(all(feature = "split", not(test))) {
         on_demand::provide(on_demand::BUILT_IN);
     } else {
         on_demand::provide_all();
         sharding_code::provide();
         assignments::on_demand::provide();
+        views::provide_watch();
+        views::provide_tools();
         lazy::set(State::Here(&TOOLS));
     }
 }
@@ -36,6 +40,7 @@ pub(crate) fn has(needs: Needs) -> bool {
     needs.protocols().all(|entry| on_demand::has_protocol(entry.index))
         && (!needs.sharding || on_demand::has_sharding())
         && (!needs.scripting || has_scripting())
+        && (!needs.watch || crate::results::views::code(Kind::Watch).is_some())
         && (!needs.tools || lazy::here().is_some())
         && (!needs.assignments || assignments::on_demand::is_loaded())
 }
@@ -101,7 +106,7 @@ mod split {
 
     use super::{
         Needs, State, TOOLS, assignments::on_demand as assignment_views, has, in_worker, lazy, on_demand,
-        scripting_code, sharding_code,
+        scripting_code, sharding_code, views,
     };
 
     type Loaded = Result<(), SplitLoaderError>;
@@ -148,8 +153,15 @@ mod split {
         Ok(())
     }
 
+    #[wasm_split(watch, fallible)]
+    fn watch() -> Loaded {
+        views::provide_watch();
+        Ok(())
+    }
+
     #[wasm_split(tools, fallible)]
     fn tools() -> Loaded {
+        views::provide_tools();
         // Otherwise the optimiser notices that no other value is ever stored, and makes the first module use this one directly.
         lazy::set(State::Here(std::hint::black_box(&TOOLS)));
         Ok(())
@@ -177,12 +189,13 @@ mod split {
         let missing = needs.protocols().filter(|entry| !on_demand::has_protocol(entry.index));
         let mut downloads: Vec<_> = missing.map(|entry| PROTOCOLS[usize::from(entry.index)]()).collect();
         downloads.extend(needs.sharding.then(|| start(Box::pin(sharding()))));
+        downloads.extend(needs.watch.then(|| start(Box::pin(watch()))));
         let scripting = needs.scripting.then(|| start(Box::pin(scripting_with_engine())));
         let assignments = needs.assignments.then(|| start(Box::pin(assignments())));
         for download in downloads {
             let _ = download.await;
         }
-        if needs.tools && has(Needs::ALL_PROTOCOLS) {
+        if needs.tools && has(Needs::ANY_RUN) {
             let _ = tools().await;
         }
         for download in [scripting, assignments].into_iter().flatten() {

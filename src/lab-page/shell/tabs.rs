@@ -39,7 +39,7 @@ pub(crate) const TABS: &[Tab] = &[
 
 /// The tab of the open panel. “Why?” takes the panel's place while it is open.
 pub(super) fn open(lab: &Lab) -> Option<&'static Tab> {
-    let panel = lab.page().panel.filter(|_| !lab.explain.stepper.is_open())?;
+    let panel = lab.page().panel.filter(|_| !lab.workspace.front().traits().has_steps)?;
     TABS.iter().find(|tab| tab.panels.contains(&panel))
 }
 

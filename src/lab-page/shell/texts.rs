@@ -7,6 +7,7 @@ pub(crate) use crate::state::widgets::texts::{COMPARE, THIS_RUN, TRY_AGAIN};
 texts! {
     PRESENT = "Slides";
     colours(now, next) = "Theme: {now}. Switch to {next}";
+    DONE = "Done";
     LAB = "Lab";
     LAB_CONTROLS = "Lab controls";
     theme(name) = "Theme: {name}";

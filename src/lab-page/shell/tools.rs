@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use netsplit_lab::Effect;
 use netsplit_lab::compare::trade::Trade;
-use netsplit_lab::state::page::downloads::Needs;
+use netsplit_lab::state::downloads::Needs;
 
 use crate::check::validation::evidence;
 use crate::shell::{dialogs, exit, modules, panels};
@@ -20,8 +20,8 @@ use crate::state::worker::workers::Workers;
 use crate::teach::assignments::on_demand as assignments;
 use crate::teach::present::views;
 use crate::{
-    check::history_check, compare::side_by_side, explain::follow, teach::guided, teach::present,
-    teach::share, teach::unfinished,
+    check::history_check, compare::side_by_side, teach::guided, teach::present, teach::share,
+    teach::unfinished,
 };
 
 pub(crate) static TOOLS: Tools = Tools {
@@ -43,18 +43,7 @@ pub(crate) static TOOLS: Tools = Tools {
     evidence: view::<evidence::EvidenceView>,
     history: view::<history_check::HistoryView>,
     help: view::<dialogs::Help>,
-    stepper: view::<crate::explain::stepper::StepperContent>,
-    trade_button: view::<crate::compare::trade::TradeButton>,
-    designs_table: view::<crate::compare::trade::DesignsTable>,
-    follow_caption: view::<follow::caption::FollowCaption>,
-    follow_waterfall: view::<follow::waterfall::FollowWaterfall>,
-    follow_arrows: view::<follow::arrows::FollowArrows>,
     load_controls: crate::design::load::controls,
-    pinned_slider: crate::compare::pin::slider,
-    trend_column: view::<crate::compare::pin::trend::TrendColumn>,
-    column_switches: crate::compare::pin::trend::switches,
-    year_slider: crate::compare::year::slider,
-    year_column: view::<crate::compare::year::YearColumn>,
     present_key: |lab, key, event| present::key(lab, key, event).and_then(crate::state::widgets::handle::act),
     new_lab: Lab::new,
     add_to_lab: |lab| {
@@ -90,9 +79,7 @@ thread_local! {
 /// may have an offer.
 pub(crate) fn follow(lab: &Lab) -> bool {
     // The tools store a changed run for the next visit, so such a run needs them even if they aren't prefetched.
-    if lab.compare.trade.awaits_table()
-        || PREFETCH.get() == Prefetch::Refused && lab.run(Side::A).session.changes().can_undo()
-    {
+    if PREFETCH.get() == Prefetch::Refused && lab.run(Side::A).session.changes().can_undo() {
         lazy::wanted();
     }
     matches!(lazy::state(), State::Missing)
@@ -115,8 +102,7 @@ pub(crate) fn fetch(is_pressed: bool, ended: impl FnOnce() + 'static) {
         (State::Missing, true) if PREFETCH.replace(Prefetch::Running) != Prefetch::Running => {
             js_sys::futures::spawn_local(async {
                 // The protocols come first, because they are much smaller and the sentence's menus wait for them.
-                if modules::prefetch(Needs::ALL_PROTOCOLS).await && modules::prefetch(Needs::EVERYTHING).await
-                {
+                if modules::prefetch(Needs::ANY_RUN).await && modules::prefetch(Needs::EVERYTHING).await {
                     ended();
                 } else {
                     PREFETCH.set(Prefetch::Refused);

@@ -1,97 +1,94 @@
-//! The ways to start following a request, and the changes in other features that end it.
+//! The ways to start following a request. The first download has them, but not the code that follows it.
 
+use netsplit_scenario::metrics::meters::Request;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Call;
-use netsplit_sim::ids::{ClientId, Key, Value};
+use netsplit_sim::ids::{ClientId, Key, OpId, Value};
+use netsplit_sim::time::Time;
 
-use super::Explain;
-use super::follow::{Choice, shards};
+use super::follow::{shards, texts};
 use crate::map::Maps;
-use crate::state::page::panels::PanelHeight;
-use crate::state::page::suffix::{self, Suffix};
+use crate::results::meters::numbers::Kind;
+use crate::results::meters::strips::{StripPoint, latency_y, rows_of_clients};
+use crate::state::page::outbox::Tone;
 use crate::state::run::Run;
 use crate::state::run::side::Side;
+use crate::state::views::{self, Choice};
 use crate::state::workspace::Workspace;
 
-impl Explain {
-    pub(crate) fn follow_request(&mut self, workspace: &mut Workspace, maps: &mut Maps, choice: Choice) {
-        if !workspace.can_follow_requests() {
-            return;
-        }
-        self.stepper.dismiss();
+pub(crate) fn follow(workspace: &mut Workspace, maps: &mut Maps, choice: Choice) {
+    if workspace.can_show(views::Kind::Request) {
         maps[Side::A].dismiss_menu(&mut workspace.clock);
-        if workspace.page.panel.is_some() && workspace.page.panel_height.is_full() {
-            workspace.page.resize_panel(PanelHeight::default(), &mut workspace.out);
-        }
-        self.follow.open(workspace, choice);
+        workspace.open_request(choice);
     }
+}
 
-    /// Follows a recent request for the selected key or shard, or for any key if none is selected. If there is no such request,
-    /// the first client sends one.
-    pub(crate) fn follow_through_shards(&mut self, workspace: &mut Workspace, maps: &mut Maps) {
-        let run = &workspace.runs[Side::A];
-        let keys = shards::selected_keys(run);
-        if let Some(op) = shards::recent_request(run, &keys) {
-            self.follow_request(workspace, maps, Choice::Operation(op));
-        } else if let Some(call) =
-            calls_for(run, keys.first().copied().unwrap_or(workspace.watched())).first()
-        {
-            self.act_and_follow(workspace, maps, ClientId(0), Action::Operate(ClientId(0), *call));
-        }
+/// Follows a recent request for the selected key or shard, or for any key if none is selected. If there is no such request,
+/// the first client sends one.
+pub(crate) fn follow_through_shards(workspace: &mut Workspace, maps: &mut Maps) {
+    let run = &workspace.runs[Side::A];
+    let keys = shards::selected_keys(run);
+    if let Some(op) = shards::recent_request(run, &keys) {
+        follow(workspace, maps, Choice::Operation(op));
+    } else if let Some(call) = calls_for(run, keys.first().copied().unwrap_or(workspace.watched())).first() {
+        act_and_follow(workspace, maps, ClientId(0), Action::Operate(ClientId(0), *call));
     }
+}
 
-    pub(crate) fn act_and_follow(
-        &mut self,
-        workspace: &mut Workspace,
-        maps: &mut Maps,
-        client: ClientId,
-        action: Action,
-    ) {
-        let was_playing = workspace.clock.playing;
-        if workspace.act(Side::A, action) {
-            workspace.clock.playing = was_playing;
-            self.follow_request(workspace, maps, Choice::Sent(client));
-        }
+pub(crate) fn act_and_follow(workspace: &mut Workspace, maps: &mut Maps, client: ClientId, action: Action) {
+    let was_playing = workspace.clock.playing;
+    if workspace.act(Side::A, action) {
+        workspace.clock.playing = was_playing;
+        follow(workspace, maps, Choice::Sent(client));
     }
+}
 
-    /// Sends a request for the watched key. The stepper and a followed request would hide its arrows, so they close.
-    pub(crate) fn send_watched(
-        &mut self,
-        workspace: &mut Workspace,
-        maps: &mut Maps,
-        client: ClientId,
-        call: Call,
-    ) {
-        self.stepper.dismiss();
-        self.follow.dismiss();
-        maps[Side::A].dismiss_menu(&mut workspace.clock);
-        self.watch.send(workspace, client, call);
+/// Follows the request that is nearest to a point on a meter.
+pub(crate) fn follow_nearest(workspace: &mut Workspace, maps: &mut Maps, point: &StripPoint) {
+    match nearest(&workspace.runs[Side::A], point) {
+        _ if !workspace.can_show(views::Kind::Request) => {}
+        Some(op) => follow(workspace, maps, Choice::Operation(op)),
+        None => workspace.out.notify(Tone::Plain, texts::NO_REQUEST),
     }
+}
 
-    pub(crate) fn follow_linked_request(
-        &mut self,
-        workspace: &mut Workspace,
-        maps: &mut Maps,
-        view: &Suffix,
-    ) {
-        if let Some(number) = view.get(suffix::REQUEST) {
-            self.follow_request(workspace, maps, Choice::Linked(number.to_owned()));
+/// The request of the point's row that is drawn nearest to it. The kind that the row shows, reads or writes, is preferred.
+fn nearest(run: &Run, point: &StripPoint) -> Option<OpId> {
+    let StripPoint { kind, axis, ceiling_ms, x, y } = *point;
+    let rows = rows_of_clients(run.placed());
+    let position = (y / 100.0).clamp(0.0, 0.999) * rows.len() as f64;
+    let row = rows.get(position as usize);
+    // A strip that shows the protocol's own property has no row for each client.
+    let shows_reads = run.session.purpose().properties().is_empty();
+    let (row, wants_write) = match kind {
+        Kind::Latency { of_writes } => (None, of_writes),
+        Kind::Consistency => (row.filter(|_| shows_reads), !shows_reads),
+        Kind::Throughput => (None, true),
+        Kind::Availability => (row, position - libm::floor(position) < 0.5),
+    };
+    let x_of = |at: Time| 100.0 * (at.as_ms() - axis.from.as_ms()) / axis.to.since(axis.from).as_ms();
+    let distance = |request: &Request| {
+        let end = request.ended.unwrap_or(run.session.now());
+        // A served request is drawn where it ended, and an unserved one for as long as it waited.
+        if !request.succeeded {
+            return (x_of(request.called) - x).max(x - x_of(end)).max(0.0);
         }
-    }
-
-    pub(crate) fn end_outdated_follow(&mut self, workspace: &mut Workspace, maps: &Maps) {
-        if self.stepper.is_open() || !workspace.can_follow_requests() {
-            self.follow.dismiss();
-        }
-        self.follow.close_after_gesture(workspace, maps[Side::A].is_dragging());
-    }
-
-    /// Only a followed request of a sharded cluster has a spotlight.
-    pub(crate) fn end_outdated_spotlight(&self, workspace: &mut Workspace) {
-        if self.follow.route().is_none() {
-            workspace.runs[Side::A].spotlight = None;
-        }
-    }
+        let height = match kind {
+            Kind::Latency { .. } => latency_y(end.since(request.called).as_ms(), ceiling_ms),
+            _ => y,
+        };
+        (x_of(end) - x).abs() + (height - y).abs() / 4.0
+    };
+    let in_view = run
+        .session
+        .cluster()
+        .history()
+        .operations
+        .iter()
+        .filter(|one| one.returned.is_none_or(|at| at >= axis.from));
+    let in_row = in_view.filter(|one| row.is_none_or(|clients| clients.contains(&one.client)));
+    let ranked = in_row.map(Request::of).map(|one| (one.is_write != wants_write, distance(&one), one.op));
+    ranked.min_by(|a, b| a.0.cmp(&b.0).then(a.1.total_cmp(&b.1))).map(|(.., op)| op)
 }
 
 /// A write and a read, if the protocol has them.

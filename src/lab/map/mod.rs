@@ -102,19 +102,27 @@ pub struct Map<'a> {
     pub(crate) workspace: &'a Workspace,
     /// The key that a step of the stepper is about. It takes the place of the watched key, but leaves the layout alone.
     explained: Option<&'a Values>,
-    /// Whether the table of two designs is open beside the map.
-    has_table: bool,
-    has_trend: bool,
 }
 
 impl Map<'_> {
-    pub(crate) fn beside_table(self, has_table: bool, has_trend: bool) -> Self {
-        Self { has_table, has_trend, ..self }
+    /// See [`Allowed::details`](crate::state::page::host::Allowed::details).
+    pub(crate) fn has_details(&self) -> bool {
+        self.workspace.page.allowed().details
+    }
+
+    /// Whether a guided scene is about the run's seat.
+    pub(crate) fn is_shop_scene(&self) -> bool {
+        !self.has_details() && self.run.has_shops()
+    }
+
+    /// Like [`Run::side_of`], but a guided scene tints the sides only of shops.
+    fn side_of(&self, endpoint: Endpoint) -> Option<u8> {
+        self.run.side_of(endpoint).filter(|_| self.has_details() || self.run.has_shops())
     }
 
     /// Whether a class is still predicting the result, so that states and latencies stay hidden.
     fn hides_results(&self) -> bool {
-        self.workspace.page.restrictions.hides_results
+        self.workspace.page.hosting.slide.is_some_and(|slide| slide.hides_results)
     }
 
     pub(crate) fn is_still(&self) -> bool {
@@ -122,7 +130,7 @@ impl Map<'_> {
     }
 
     fn hides_load(&self) -> bool {
-        self.workspace.page.restrictions.slide.hides_load
+        self.workspace.page.hosting.slide.is_some_and(|slide| slide.hides_load)
     }
 }
 
@@ -227,7 +235,7 @@ impl MapState {
 
     /// Like [`Self::read`], for a run that isn't open.
     pub(crate) fn read_run<'a>(&'a self, run: &'a Run, workspace: &'a Workspace) -> Map<'a> {
-        Map { run, state: self, workspace, explained: None, has_table: false, has_trend: false }
+        Map { run, state: self, workspace, explained: None }
     }
 
     /// Catches up with the run's new frame.
@@ -236,7 +244,7 @@ impl MapState {
         let has_moved =
             self.membership.len() == run.frame.membership.len() && self.membership != run.frame.membership;
         let has_resized = self.absent != run.absent;
-        self.follow(run);
+        self.follow(run, workspace.page.allowed().details);
         if std::mem::replace(&mut self.is_watched, run.is_watched) != run.is_watched {
             self.forget_layout();
             self.endpoint_stop =
@@ -258,7 +266,7 @@ impl MapState {
         }
     }
 
-    pub(crate) fn follow(&mut self, run: &Run) {
+    pub(crate) fn follow(&mut self, run: &Run, has_details: bool) {
         self.hovered = self.hovered.filter(|message| run.flight(*message).is_some());
         self.endpoint_stop = self
             .endpoint_stop
@@ -274,7 +282,7 @@ impl MapState {
             self.forget_layout();
         }
         // A watched key's values and a scene's captions need that room.
-        let has_load_rows = !run.is_watched && !run.is_guided && run.is_about_load();
+        let has_load_rows = !run.is_watched && has_details && run.is_about_load();
         if std::mem::replace(&mut self.has_load_rows, has_load_rows) != has_load_rows {
             self.layout.take();
             self.detail.take();

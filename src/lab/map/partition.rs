@@ -39,9 +39,8 @@ impl Map<'_> {
 
     /// Heals the links between the sides of the partition.
     pub(super) fn rejoining_actions(&self) -> Vec<Action> {
-        let is_within = |link: &LinkFrame| {
-            self.run.side_of(link.a).is_some_and(|side| self.run.side_of(link.b) == Some(side))
-        };
+        let is_within =
+            |link: &LinkFrame| self.side_of(link.a).is_some_and(|side| self.side_of(link.b) == Some(side));
         let mut actions = self.repeated_cuts(&is_within);
         actions.insert(0, Action::HealAll);
         actions

@@ -31,7 +31,7 @@ fn margin(map: Map<'_>) -> Margin {
         (true, _) if map.has_client_cards() => Margin { side: 112.0, top: 20.0, bottom: 20.0 },
         (true, true) if map.has_slim_cards() => Margin { side: 50.0, top: 60.0, bottom: 60.0 },
         (true, true) => Margin { side: (width * 0.3 - 90.0).max(66.0), top: 105.0, bottom: 105.0 },
-        (true, false) if map.run.is_guided_with_shops() => Margin { side: 62.0, top: 50.0, bottom: 50.0 },
+        (true, false) if map.is_shop_scene() => Margin { side: 62.0, top: 50.0, bottom: 50.0 },
         (true, false) => Margin { side: (width * 0.1).max(50.0), top: 50.0, bottom: 50.0 },
         (false, true) => Margin { side: (width * 0.12).clamp(66.0, 100.0), top: 84.0, bottom: 84.0 },
         (false, false) => Margin {
@@ -125,7 +125,7 @@ impl MapState {
             .filter(|one| self.is_still || map.is_drawn(*one))
             .map(|one| run.place_of(one));
         // Zooming in on a shop that has come closer would make its link look longer.
-        let origins = run.session.scenario().sites.iter().filter(|_| run.is_guided_with_shops());
+        let origins = run.session.scenario().sites.iter().filter(|_| map.is_shop_scene());
         let places = places.chain(origins.map(|site| project(site.place)));
         let mut view = View::fit(places, self.view.orientation, self.size, margin(map));
         if map.shows_world() {

@@ -46,7 +46,7 @@ impl Results {
     /// The consistency models are checked only while their panel is open.
     pub(crate) fn check_models(&mut self, workspace: &mut Workspace) {
         let Workspace { runs, clock, page, out, .. } = workspace;
-        if page.is_open(Panel::MODELS) && !page.route.is_page() && !clock.rebuilding {
+        if page.is_open(Panel::MODELS) && page.has_map() && !clock.rebuilding {
             let task = self.models.next_task(&runs[runs.shown_side()].session);
             out.extend(task.map(|task| Effect::Work(JobQueue::Models, task)));
         }

@@ -66,7 +66,7 @@ impl Replay {
 
     /// The speed of the next frame, and where it has to stop.
     pub(crate) fn limits(&self) -> Limits {
-        let free = Limits { least_speed: 0.0, most_speed: f64::MAX, until: Time::MAX };
+        let free = Limits { least_speed: 0.0, most_speed: f64::MAX, until: Time::MAX, awaited: None };
         let Some(Playing { from, end: End { until, .. }, .. }) = self.current else { return free };
         Limits { least_speed: until.since(from).0 as f64 / LONGEST_S, until, ..free }
     }

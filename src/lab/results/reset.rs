@@ -12,9 +12,7 @@ use crate::state::workspace::Workspace;
 
 pub fn can_reset(workspace: &Workspace) -> bool {
     let is_free = workspace.runs[Side::A].locks().is_empty() && workspace.page.assignment().is_none();
-    let is_own = workspace.page.route.is_lab()
-        && !workspace.page.restrictions.is_presenting
-        && !workspace.runs.is_comparing();
+    let is_own = workspace.page.has_tools() && !workspace.runs.is_comparing();
     let (now, mut steps) =
         (workspace.runs[Side::A].session.now(), workspace.runs[Side::A].session.scenario().script.iter());
     is_free && is_own && steps.any(|step| step.at <= now && is_reset(&workspace.runs[Side::A], step))
@@ -31,9 +29,7 @@ pub fn reset(workspace: &mut Workspace) {
     if examples::ALL.iter().any(is_outdated) {
         scenario.title.clear();
     }
-    let key = workspace.chosen_key();
-    if workspace.load(scenario) {
-        workspace.choose_key(key);
+    if workspace.reload(scenario) {
         workspace.clock.speed = speed;
         workspace.warm_up();
         workspace.push_address();

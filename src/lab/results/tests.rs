@@ -11,7 +11,7 @@ use netsplit_scenario::{Scenario, Session};
 use netsplit_shards::health::Condition;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{CallKind, Operation};
-use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId};
+use netsplit_sim::ids::{Endpoint, NodeId, OpId};
 use netsplit_sim::time::{Span, Time};
 use netsplit_test_seeds::scaled;
 
@@ -27,6 +27,7 @@ use crate::state::run::Run;
 use crate::state::run::causes::unserved::is_unserved;
 use crate::state::run::causes::{Subject, Wait};
 use crate::state::run::side::Side;
+use crate::state::run::values::Wanted;
 
 #[derive(Clone, Copy, Debug)]
 enum Fault {
@@ -286,7 +287,7 @@ fn happens_without(run: &Run, subject: Subject, step: usize, now: Time) -> bool 
     scenario.script.remove(step);
     let mut replay = Run::of(Session::new(scenario).expect("it is valid"));
     replay.session.advance(now, u64::MAX);
-    replay.update(Key(0), crate::state::run::Accuracy::Fast);
+    replay.update(Wanted::FIRST_KEY, crate::state::run::Accuracy::Fast);
     let same = |op: OpId| {
         let original = operations(run)[op.index()];
         let mut all = operations(&replay).iter();

@@ -6,7 +6,7 @@ use netsplit_sim::ids::NodeId;
 use super::Lab;
 use crate::design::setup::headline::Phrase;
 use crate::design::setup::{protocol, relocation};
-use crate::explain::stepper::Start;
+use crate::explain::following;
 use crate::map::menu::model::Command;
 use crate::results::meters::with_meters;
 use crate::state::geometry::Point;
@@ -16,6 +16,7 @@ use crate::state::page::saved_picture::Picture;
 use crate::state::run::causes::Subject;
 use crate::state::run::selection::{Selected, Target};
 use crate::state::run::side::Side;
+use crate::state::views::{Kind, Start};
 use crate::state::workspace::runs::Sides;
 use crate::teach::share::handout::{self, Handout};
 use crate::teach::share::pictures::{self, DrawMap};
@@ -44,14 +45,9 @@ impl Lab {
         if let Command::One(request @ (Action::Ask(client, _) | Action::Operate(client, _))) = command
             && (matches!(request, Action::Ask(..)) || !shows_requests)
             && self.maps[side].menu().is_some()
-            && self.workspace.can_follow_requests()
+            && self.workspace.can_show(Kind::Request)
         {
-            return self.explain.act_and_follow(
-                &mut self.workspace,
-                &mut self.maps,
-                *client,
-                request.clone(),
-            );
+            return following::act_and_follow(&mut self.workspace, &mut self.maps, *client, request.clone());
         }
         let (map, workspace) = (&mut self.maps[side], &mut self.workspace);
         if let Command::One(_) | Command::All(_) = command {
@@ -73,8 +69,11 @@ impl Lab {
     /// Opens the first of a tab's panels, or closes the tab if it is open. A running comparison comes first in its tab.
     pub fn toggle_tab(&mut self, panels: &[Panel]) {
         let workspace = &mut self.workspace;
-        // The stepper hides the open panel, and the playhead stays at the moment that it explained.
-        let was_hidden = self.explain.stepper.dismiss().is_some();
+        // Steps hide the open panel, and the playhead stays at the moment that they explained.
+        let was_hidden = workspace.front().traits().has_steps;
+        if was_hidden {
+            workspace.drop_explanation();
+        }
         let first = panels.iter().find(|panel| (**panel == Panel::COMPARE) == workspace.runs.is_comparing());
         match (workspace.page.panel.filter(|open| panels.contains(open)), first.or(panels.first())) {
             (Some(open), _) if was_hidden => workspace.page.open_panel(open, &mut workspace.out),
@@ -125,12 +124,7 @@ impl Lab {
             // The features have to drop their state of the old run before the replay starts.
             self.deliver_events();
             let start = if self.page().reduced_motion { Start::Answer } else { Start::Replay };
-            self.explain.stepper.open_at(
-                &mut self.workspace,
-                Side::A,
-                Some(Subject::Violation(checker)),
-                start,
-            );
+            self.workspace.open_steps(Side::A, Some(Subject::Violation(checker)), start);
         }
     }
 
@@ -149,15 +143,15 @@ impl Lab {
     }
 
     pub fn show_test(&mut self, goal: usize) {
-        self.teach.show_test(&mut self.workspace, &mut self.explain, &mut self.results.replay, goal);
+        self.teach.show_test(&mut self.workspace, &mut self.results.replay, goal);
     }
 
     pub fn follow_victim(&mut self) {
-        self.teach.follow_victim(&mut self.workspace, &mut self.explain, &mut self.maps);
+        self.teach.follow_victim(&mut self.workspace, &mut self.maps);
     }
 
     pub fn return_to_design(&mut self) {
-        self.teach.return_to_design(&mut self.workspace, &mut self.explain, &mut self.results.replay);
+        self.teach.return_to_design(&mut self.workspace, &mut self.results.replay);
     }
 
     /// Adds a class's most different solutions to the presentation.
@@ -203,8 +197,14 @@ impl Lab {
         picture.key_space = self.design.sharding.bar(&self.workspace, side, width).map(Opaque::new);
         self.map(side).flights(&mut flights);
         picture.keep_off_texts(&mut flights);
-        let (map, size) =
-            pictures::of_stage(draw, self.run(side), self.workspace.shows_results(side), &picture, &flights);
+        let (map, size) = pictures::of_stage(
+            draw,
+            self.run(side),
+            &self.workspace.views,
+            self.workspace.shows_results(side),
+            &picture,
+            &flights,
+        );
         let (svg, size) =
             if self.shows_meters() { with_meters(&map, size, &self.still_meters()) } else { (map, size) };
         pictures::with_caption(&self.workspace, side, &svg, size)
@@ -228,6 +228,7 @@ impl Lab {
                 (handout::describe_run(run, page), workspace.address().unwrap_or_default());
             Some(Handout { lines, address, draw, key }.of_run(
                 run,
+                &workspace.views,
                 &picture,
                 &self.inspect.views[side].spacetime,
             ))

@@ -36,7 +36,7 @@ impl Lab {
             headline::choose(&mut self.workspace, side, word, id);
             return;
         }
-        self.explain.stepper.leave(&mut self.workspace);
+        self.workspace.return_playhead();
         let (end, mut is_switch) = (self.results.replay.end(&self.workspace), false);
         let has_table = self.change_design(source, true, &mut |lab| {
             if source == Source::Phrase(Phrase::Replication) {
@@ -74,9 +74,9 @@ impl Lab {
     /// Releases the pinned slider at this position.
     pub fn move_pin(&mut self, position: &str) {
         let Some(value) = self.compare.pin.release(&self.workspace, position) else { return };
-        self.explain.stepper.leave(&mut self.workspace);
+        self.workspace.return_playhead();
         let design = value.in_run(&mut self.workspace, Side::A);
-        self.compare.trade.continue_with_pin(&|previous| value.in_design(previous), &design);
+        self.compare.trade.continue_with_pin(&self.workspace, &|previous| value.in_design(previous), &design);
         self.change_design(Source::Pin, false, &mut |lab| {
             lab.workspace.begin_undo_group();
             lab.workspace.edit_from_start(Side::A, design.clone());
@@ -90,7 +90,7 @@ impl Lab {
             self.maps[Side::A].show_stroke_around(&self.workspace, node);
         }
         // Without an incident to replay, the playhead returns to where the user was.
-        self.explain.stepper.leave(&mut self.workspace);
+        self.workspace.return_playhead();
         let plays_on = self.results.replay.end(&self.workspace).plays_on;
         if let Some(period) = self.compare.trade.accept(&mut self.workspace) {
             self.replay_period(period, plays_on);
@@ -108,13 +108,15 @@ impl Lab {
         let plays_on = self.results.replay.end(&self.workspace).plays_on;
         let before = self.compare.trade.before_change(&mut self.workspace, source, has_side_effects);
         action(self);
-        let period = before.and_then(|before| self.compare.trade.after_change(&self.workspace, before));
+        let period = before.and_then(|before| self.compare.trade.after_change(&mut self.workspace, before));
         period.inspect(|period| self.replay_period(*period, plays_on)).is_some()
     }
 
-    /// After a steady period, and under a trend, the playhead stays where it is.
+    /// After a steady period the playhead stays where it is, and so it does if the column shows nothing of the replay.
     fn replay_period(&mut self, period: Period, plays_on: bool) {
-        if !is_steady(period, self.run(Side::A).session.scenario()) && !self.shows_trend() {
+        if !is_steady(period, self.run(Side::A).session.scenario())
+            && self.workspace.top().traits().has_offers
+        {
             // The features have to drop their state of the old run before the replay starts.
             self.deliver_events();
             let end = End { until: period.end(), plays_on };

@@ -5,10 +5,10 @@ use netsplit_gradebook::assignment::Assignment;
 
 use super::downloads::TeachingTools;
 use super::{Lab, Preferences, To};
-use crate::compare::pin::Column;
+
 use crate::design::sharding::actions::SplitDrag;
 use crate::design::sharding::band;
-use crate::explain::watch;
+
 use crate::inspect::views::Views;
 use crate::map::Map;
 use crate::map::picture::MapPicture;
@@ -59,28 +59,12 @@ impl Lab {
     }
 
     pub fn map(&self, side: Side) -> Map<'_> {
-        self.maps[side]
-            .read(&self.workspace)
-            .beside_table(self.compare.has_table(&self.workspace), self.shows_trend())
+        self.maps[side].read(&self.workspace)
     }
 
-    /// Whether a pinned setting has taken the place of the load's controls.
-    pub fn has_pin(&self) -> bool {
-        self.compare.pin.is_shown(&self.workspace)
-    }
-
-    pub fn shows_trend(&self) -> bool {
-        self.compare.pin.shows_trend(&self.workspace)
-    }
-
-    /// Whether the user has chosen the trend or the meters, although there may be a table of two designs.
-    pub fn hides_table(&self) -> bool {
-        self.has_pin() && self.compare.pin.column() != Column::Table
-    }
-
-    /// Whether the year has the column. An explanation takes precedence.
-    pub fn shows_year(&self) -> bool {
-        self.workspace.shows_year() && !self.explain.stepper.is_open() && !self.explain.follow.is_open()
+    /// Such as `20× slower`, while slow motion plays.
+    pub fn slowdown(&self) -> Option<String> {
+        self.explain.slowdown(&self.workspace, &self.works)
     }
 
     pub fn assignment(&self) -> Option<&Assignment> {
@@ -99,19 +83,32 @@ impl Lab {
 
     /// `adjust` changes the picture before its labels are placed.
     pub(super) fn picture_with(&self, side: Side, adjust: fn(&mut MapPicture)) -> MapPicture {
-        let mut picture = self.map(side).picture(self.results.meters.latencies(side));
-        self.explain.draw(side, self.map(side), &mut picture);
-        if !self.explain.follow.is_open() {
-            if let Some(tools) = self.teaching_tools {
-                (tools.draw_step)(self, side, &mut picture);
-            }
-            if let Some(tools) = self.goal_marks() {
-                (tools.mark_map)(self, side, &mut picture);
-            }
+        let (map, front) = (self.map(side), self.workspace.front());
+        let mut picture = map.picture(self.results.meters.latencies(side));
+        if front.traits().replaces_marks {
+            self.works.of(front).inspect(|work| work.draw(side, map, &mut picture));
+        } else {
+            self.add_marks(side, &mut picture);
         }
         adjust(&mut picture);
-        self.map(side).place_labels(&mut picture);
+        map.place_labels(&mut picture);
         picture
+    }
+
+    /// Draws the top view, the story, the explanation and the missed goals, in that order.
+    fn add_marks(&self, side: Side, picture: &mut MapPicture) {
+        let (map, explanation) = (self.map(side), self.workspace.views.explanation());
+        self.works.of(self.workspace.top()).inspect(|work| work.draw(side, map, picture));
+        self.explain.story.draw(map, explanation.is_some(), picture);
+        match explanation {
+            Some(kind) => _ = self.works.of(kind).inspect(|work| work.draw(side, map, picture)),
+            None => {
+                _ = self.teaching_tools.inspect(|tools| (tools.draw_tally)(&self.explain.story, map, picture))
+            }
+        }
+        if let Some(tools) = self.goal_marks() {
+            (tools.mark_map)(self, side, picture);
+        }
     }
 
     /// The map at the moment of the question, as large as the lab's map is now. It replays the run, so keep the result.
@@ -135,7 +132,8 @@ impl Lab {
     /// The band's answer to what the user follows, points at or has selected.
     pub fn band_feedback(&self, side: Side) -> Option<netsplit_shards::headline::Headline> {
         // The followed request's route already says where the selected key lives.
-        self.explain.follow.headline(self.run(side)).or_else(|| band::location(&self.workspace, side))
+        let of_view = self.works.of(self.workspace.front()).and_then(|work| work.band(self.run(side)));
+        of_view.or_else(|| band::location(&self.workspace, side))
     }
 
     pub fn has_caption(&self, side: Side) -> bool {
@@ -146,30 +144,34 @@ impl Lab {
         caption::caption(&self.workspace, side, self.maps[side].pointed_message())
     }
 
+    fn status_of_view(&self, side: Side) -> Option<Status> {
+        self.works.of(self.workspace.top())?.status(&self.workspace, side)
+    }
+
     pub fn status(&mut self, side: Side) -> Option<Status> {
-        let has_table = self.compare.has_table(&self.workspace);
-        let mut status = self.explain.status(&mut self.workspace, side, &self.maps[side], has_table)?;
+        let mut status = self
+            .status_of_view(side)
+            .or_else(|| self.explain.status(&mut self.workspace, side, &self.maps[side]))?;
         if let Some(tools) = self.goal_marks() {
             (tools.mark_status)(self, &mut status);
         }
         Some(status)
     }
 
-    /// Run A's status, as the lab's column shows it.
+    /// The top view's headline, or else that of run A.
     pub fn result_headline(&mut self) -> Option<Headline> {
         let status = self.status(Side::A)?;
         let live = Headline::new(self.run(Side::A), status);
-        Some(match self.teaching_tools {
-            Some(tools) => (tools.headline)(self, live),
-            None => live,
+        Some(match (self.works.of(self.workspace.top()), self.teaching_tools) {
+            (Some(work), _) => work.headline(&self.workspace, live),
+            (None, Some(tools)) => (tools.explain_drag)(self, live),
+            (None, None) => live,
         })
     }
 
-    /// False during a gesture, and for the captions of scenes, steps and a watched key, which announce themselves.
+    /// False during a gesture, and for the captions of scenes and views, which announce themselves.
     pub fn announces_status(&self) -> bool {
-        let run = self.run(Side::A);
-        let has_caption =
-            self.page().route.is_chapter() || self.explain.stepper.is_open() || watch::caption(run).is_some();
+        let has_caption = self.page().hosting.scene().is_some() || self.status_of_view(Side::A).is_some();
         !has_caption && !self.is_holding() && !self.clock().rebuilding
     }
 
@@ -179,12 +181,12 @@ impl Lab {
             && (!self.teach.present.shows_outcome() || self.teach.present.showing().view == View::Meters);
         let has_results = self.workspace.shows_results(self.shown_side())
             || !self.teach.guided.meters(&self.workspace).is_empty();
-        has_results && !self.page().route.is_page() && !is_other_view
+        has_results && self.page().has_map() && !is_other_view
     }
 
     /// Whether the table of all modes is the main view. An explanation takes precedence.
     pub fn shows_modes_table(&self) -> bool {
-        self.page().shows_all_modes() && !self.explain.stepper.is_open() && !self.explain.follow.is_open()
+        self.page().shows_all_modes() && self.workspace.views.explanation().is_none()
     }
 
     /// Whether a scene's diagram fills the lab. It then takes the meters' room too, since a scene has too few requests for them.
@@ -192,7 +194,7 @@ impl Lab {
         let is_full = self.page().is_open(Panel::SPACE_TIME) && self.page().panel_height.is_full();
         is_full
             && self.inspect.views[Side::A].spacetime.filter.is_from_scene()
-            && !self.explain.follow.is_open()
+            && self.workspace.views.explanation().is_none()
             && !self.is_comparing()
     }
 
@@ -208,7 +210,7 @@ impl Lab {
         if let Some(tools) = self.goal_marks() {
             (tools.mark_meters)(self, &mut view);
         }
-        if !self.clock().playing && self.page().has_free_playback() {
+        if !self.clock().playing && self.page().allowed().playback {
             view.offer_play();
         }
         view
@@ -219,14 +221,8 @@ impl Lab {
         let estimate_ms = self.map(Side::A).estimated_write_ms();
         let mut conflicts = PerSide::default();
         self.workspace.runs.sides().iter().for_each(|&side| conflicts[side] = self.map(side).conflicts());
-        let shows_load = self.workspace.shows_load();
-        self.results.meters.view(
-            &mut self.workspace.runs,
-            &self.workspace.clock,
-            estimate_ms,
-            &conflicts,
-            shows_load,
-        )
+        let with_throughput = self.workspace.shows_load();
+        self.results.meters.view(&mut self.workspace, estimate_ms, &conflicts, with_throughput)
     }
 
     /// A title for each run of a comparison. A guided scene has its own. `None` without a comparison.
@@ -248,7 +244,7 @@ impl Lab {
             self.run(side),
             self.page(),
             scene,
-            self.explain.has_recovery(&self.workspace),
+            self.explain.story.has_recovery(&self.workspace),
         )
     }
 }

@@ -1,6 +1,9 @@
 //! The lab's side of loading on demand: it works without the teaching tools, and reports a download that an action waits for.
 
 use super::{Lab, texts};
+use crate::explain::stepper;
+use crate::explain::story::Story;
+use crate::map::Map;
 use crate::map::picture::MapPicture;
 use crate::results::meters::MetersView;
 use crate::results::status::Status;
@@ -14,8 +17,8 @@ use crate::state::page::work::Edit;
 use crate::state::run::side::Side;
 use crate::teach::present::list;
 
-/// The shell reaches presentations, assignments, the titles of compared runs, a request's trace, the stepper's steps and the
-/// diagram's settings only through these pointers, so that the first download doesn't contain them.
+/// The shell reaches presentations, assignments, the titles of compared runs, the offers and the diagram's
+/// settings only through these pointers, so that the first download doesn't contain them.
 pub(super) struct TeachingTools {
     pub(super) open_tool: fn(&mut Lab, Tool),
     pub(super) open_experiment: fn(&mut Lab, &str),
@@ -27,17 +30,16 @@ pub(super) struct TeachingTools {
     pub(super) ask_for_cluster: fn(&mut Lab) -> bool,
     pub(super) update_share_card: fn(&mut Lab),
     pub(super) mark_map: fn(&Lab, Side, &mut MapPicture),
-    pub(super) prepare_steps: fn(&mut Lab) -> bool,
-    pub(super) draw_step: fn(&Lab, Side, &mut MapPicture),
+    pub(super) leave_presentation: fn(&mut Lab),
+    pub(super) draw_tally: fn(&Story, Map<'_>, &mut MapPicture),
     pub(super) mark_status: fn(&Lab, &mut Status),
-    pub(super) headline: fn(&Lab, Headline) -> Headline,
+    pub(super) explain_drag: fn(&Lab, Headline) -> Headline,
     pub(super) mark_meters: fn(&Lab, &mut MetersView),
     pub(super) side_titles: fn(&mut Lab) -> Option<[String; 2]>,
     pub(super) continue_run: fn(&mut Lab),
     pub(super) revert: fn(&mut Lab, &Edit),
     pub(super) tick: fn(&mut Lab),
-    pub(super) track_request: fn(&mut Lab, &mut dyn FnMut() -> bool),
-    pub(super) play_preview: fn(&mut Lab, f64, &mut dyn FnMut() -> bool),
+    pub(super) find_offer: fn(&mut Lab),
     pub(super) add_diagram_to_link: fn(&Lab, &mut Suffix),
     pub(super) show_linked_diagram: fn(&mut Lab, &Suffix),
 }
@@ -56,17 +58,10 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
     ask_for_cluster: |lab| lab.teach.assignments.ask_for_cluster(&mut lab.workspace),
     update_share_card: |lab| lab.teach.share.update(&lab.workspace),
     mark_map: |lab, side, picture| lab.teach.assignments.mark_map(&lab.workspace, lab.map(side), picture),
-    prepare_steps: Lab::prepare_steps,
-    draw_step: |lab, side, picture| {
-        lab.explain.stepper.draw(&lab.explain.story, side, lab.map(side), picture);
-    },
+    leave_presentation: |lab| lab.teach.present.leave(&mut lab.workspace),
+    draw_tally: stepper::draw_held_tally,
     mark_status: |lab, status| lab.teach.assignments.mark_status(&lab.workspace, status),
-    headline: |lab, live| match () {
-        () if lab.shows_year() => lab.compare.year.headline(&lab.workspace),
-        () if lab.shows_trend() => lab.compare.pin.headline(lab.run(Side::A)),
-        () if lab.hides_table() => live,
-        () => lab.compare.trade.headline(&lab.workspace, lab.map(Side::A), live),
-    },
+    explain_drag: |lab, live| lab.compare.trade.explain_drag(lab.map(Side::A), live),
     mark_meters: |lab, view| lab.teach.assignments.mark_meters(&lab.workspace, view),
     side_titles: |lab| lab.compare.titles.get(&lab.workspace),
     continue_run: Lab::continue_latest_run,
@@ -86,18 +81,15 @@ pub(super) static TEACHING_TOOLS: TeachingTools = TeachingTools {
                 lab.compare.all_modes.update(&mut lab.workspace);
             }
         }
-        let is_held = lab.is_holding() || !lab.shows_year();
-        lab.compare.year.tick(&mut lab.workspace, is_held);
-        // The offer is about the moment that the stepper returns to.
-        let is_held = lab.is_holding() || lab.explain.stepper.is_open();
-        let (has_menu, has_pin) = (lab.design.headline.open_menu().is_some(), lab.has_pin());
-        lab.compare.trade.tick(&mut lab.workspace, is_held, has_menu, has_pin);
-        lab.compare.pin.tick_trend(&mut lab.workspace, is_held);
-        lab.teach.present.tick(&mut lab.workspace, has_pin);
-        lab.explain_slide();
+        lab.teach.present.tick(&mut lab.workspace);
+        lab.show_slide_outcome();
     },
-    track_request: |lab, has_time| lab.explain.follow.tick(&mut lab.workspace, has_time),
-    play_preview: Lab::play_preview,
+    find_offer: |lab| {
+        // The offer is about the moment that steps return to.
+        let is_held = lab.is_holding() || lab.workspace.front().traits().has_steps;
+        let has_menu = lab.design.headline.open_menu().is_some();
+        lab.compare.trade.tick(&mut lab.workspace, lab.works.get(), is_held, has_menu);
+    },
     add_diagram_to_link: |lab, view| lab.shown_views().spacetime.add_to_link(lab.shown_run(), view),
     show_linked_diagram: |lab, view| {
         let side = lab.shown_side();

@@ -8,18 +8,23 @@ impl Lab {
     pub fn deliver_events(&mut self) {
         loop {
             self.teach.restrict(&mut self.workspace);
+            self.workspace.follow_views();
             self.workspace.refresh_outdated();
             self.results.replay.follow(&self.workspace);
-            self.explain.end_outdated_spotlight(&mut self.workspace);
+
             let events = self.workspace.take_events();
             if !events.is_empty() {
                 // The workspace is already in its final state, so stale data is dropped before anything reads the runs.
                 events.iter().for_each(|event| self.drop_stale(event));
+                self.follow_works();
                 self.update(&events);
                 events.iter().for_each(|event| self.react(event));
             } else if let Some(view) = self.teach.present.take_view() {
                 self.show_linked_view(&view);
-            } else if !self.teaching_tools.is_some_and(|tools| (tools.prepare_steps)(self)) {
+            } else if self.follow_works() {
+                // The new work has yet to see the runs.
+                self.workspace.take_snapshot();
+            } else if !self.feed_explanation() {
                 break;
             }
         }
@@ -39,6 +44,7 @@ impl Lab {
         self.explain.drop_stale(workspace, event);
         self.compare.drop_stale(workspace, event);
         self.teach.drop_stale(event);
+        self.works.react(workspace, event);
     }
 
     /// Catches up with the runs' new frames, once for all events.
@@ -47,7 +53,7 @@ impl Lab {
             if events.contains(&Event::Updated(side)) {
                 self.inspect.views[side].update(&self.workspace.runs[side]);
                 self.results.meters.update(side, &mut self.workspace.runs[side]);
-                self.explain.watch.update(side, &self.workspace.runs[side]);
+                self.update_works(side);
                 self.maps[side].update(&mut self.workspace);
             }
             if events.contains(&Event::Refit(side)) {
@@ -59,7 +65,7 @@ impl Lab {
             }
         }
         if events.iter().any(|event| matches!(event, Event::Updated(_) | Event::Navigated)) {
-            self.explain.update_story(&self.workspace);
+            self.explain.update_story(&self.workspace, &self.works);
         }
     }
 

@@ -18,7 +18,7 @@ impl Lab {
         if self.exit().is_none() {
             return;
         }
-        if self.page().route.is_lab() {
+        if self.page().allowed().panels {
             if self.teach.close_assignment(&mut self.workspace) {
                 self.workspace.push_history_entry();
             }
@@ -38,7 +38,7 @@ impl Lab {
         if self.assignment().is_some() {
             self.teach.close_assignment(&mut self.workspace);
             self.workspace.archive_run();
-            self.workspace.page.route = self.workspace.own_route().unwrap_or(Route::Lab);
+            self.workspace.page.set_route(self.workspace.own_route().unwrap_or(Route::Lab));
             self.workspace.out.push(Effect::ReplaceAddress(self.workspace.page.route.print()));
         }
     }

@@ -27,7 +27,7 @@ impl Lab {
         if !workspace.load(experiment.scenario()) {
             return;
         }
-        (workspace.example, workspace.page.panel, workspace.page.restrictions.assignment) =
+        (workspace.example, workspace.page.panel, workspace.page.hosting.assignment.code) =
             Default::default();
         workspace.warm_up();
         // Between nearby nodes the default speed shows single messages, but these experiments are about rates.

@@ -5,12 +5,19 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::ClientId;
 
 use super::Lab;
-use crate::explain::follow::Choice;
+use crate::explain::following;
+use crate::explain::watch::Watch;
+use crate::results::meters::strips::StripPoint;
 use crate::state::run::side::Side;
+use crate::state::views::Choice;
 
 impl Lab {
     pub fn follow_request(&mut self, choice: Choice) {
-        self.explain.follow_request(&mut self.workspace, &mut self.maps, choice);
+        following::follow(&mut self.workspace, &mut self.maps, choice);
+    }
+
+    pub fn follow_nearest(&mut self, point: &StripPoint) {
+        following::follow_nearest(&mut self.workspace, &mut self.maps, point);
     }
 
     /// Follows the latest write that the client's label measures, or else such a read, or else its latest request.
@@ -22,19 +29,16 @@ impl Lab {
     }
 
     pub fn send_and_follow(&mut self, client: ClientId, call: Call) {
-        self.explain.act_and_follow(
-            &mut self.workspace,
-            &mut self.maps,
-            client,
-            Action::Operate(client, call),
-        );
+        following::act_and_follow(&mut self.workspace, &mut self.maps, client, Action::Operate(client, call));
     }
 
     pub fn follow_through_shards(&mut self) {
-        self.explain.follow_through_shards(&mut self.workspace, &mut self.maps);
+        following::follow_through_shards(&mut self.workspace, &mut self.maps);
     }
 
+    /// Sends a request for the watched key, which shows it in its own way.
     pub fn send_watched(&mut self, client: ClientId, call: Call) {
-        self.explain.send_watched(&mut self.workspace, &mut self.maps, client, call);
+        self.maps[Side::A].dismiss_menu(&mut self.workspace.clock);
+        self.with_work(|watch: &mut Watch, workspace| watch.send(workspace, client, call));
     }
 }

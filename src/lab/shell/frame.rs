@@ -3,6 +3,7 @@
 use netsplit_sim::time::Time;
 
 use super::Lab;
+use crate::explain::work::Work;
 use crate::state::page::effect::Effect;
 use crate::state::playback::{self, Limits};
 use crate::state::run::Run;
@@ -26,10 +27,10 @@ impl Lab {
     /// `real_ms` have passed since the last frame. `has_time` returns whether this frame may do more work.
     pub fn tick(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) -> Vec<Effect> {
         let (was_moving, look) = (self.is_moving(), self.look());
-        self.tick_features(real_ms.clamp(0.0, LONGEST_FRAME_MS), has_time);
+        let has_view_changed = self.tick_features(real_ms.clamp(0.0, LONGEST_FRAME_MS), has_time);
         self.workspace.record_undo_step();
         let effects = self.workspace.out.take_effects();
-        let has_changed = !effects.is_empty() || look != self.look();
+        let has_changed = has_view_changed || !effects.is_empty() || look != self.look();
         let quiet_frames =
             if was_moving || has_changed { 0 } else { self.activity.quiet_frames.saturating_add(1) };
         self.activity = Activity { quiet_frames, has_changed };
@@ -46,36 +47,37 @@ impl Lab {
         self.activity.has_changed
     }
 
-    pub(super) fn tick_features(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) {
+    /// Returns whether a view has changed.
+    pub(super) fn tick_features(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) -> bool {
         self.workspace.clock.clock_ms += real_ms;
         self.advance_playhead(real_ms, has_time);
-        self.deliver_events();
-        self.explain.end_outdated_follow(&mut self.workspace, &self.maps);
-        if let Some(tools) = self.teaching_tools {
-            (tools.track_request)(self, has_time);
+        // A dragged node may add no step to the script until it is dropped.
+        if self.maps[Side::A].is_dragging() {
+            self.workspace.close_views_after_gesture();
         }
+        self.deliver_events();
+        let mut has_changed =
+            self.workspace.views.explanation().is_some_and(|kind| self.tick_work(kind, real_ms, has_time));
         self.deliver_events();
 
         let workspace = &mut self.workspace;
         self.maps[Side::A].tick(workspace);
-        self.explain.stepper.tick(workspace, real_ms);
         self.results.replay.tick(workspace);
         self.explain.story.tick(workspace, real_ms);
         self.state.tick(workspace);
         if let Some(tools) = self.teaching_tools {
             (tools.tick)(self);
-            (tools.play_preview)(self, real_ms, has_time);
         }
         self.design.tick(&mut self.workspace, Side::A);
         self.deliver_events();
+        has_changed |= self.tick_work(self.workspace.top(), real_ms, has_time);
+        if let Some(tools) = self.teaching_tools {
+            (tools.find_offer)(self);
+        }
+        self.play_preview(has_changed, real_ms, has_time);
         self.teach.guided.measure(&mut self.workspace);
         self.results.check_models(&mut self.workspace);
         self.inspect.tick(&mut self.workspace, has_time);
-        if !self.is_holding() {
-            self.explain.watch.find_offer(&self.workspace);
-            self.explain.watch.announce(&mut self.workspace);
-        }
-
         if self.is_comparing() {
             self.maps[Side::B].tick(&mut self.workspace);
             self.design.tick(&mut self.workspace, Side::B);
@@ -84,6 +86,7 @@ impl Lab {
             workspace.verify_pair();
         }
         self.deliver_events();
+        has_changed
     }
 
     fn advance_playhead(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) {
@@ -91,12 +94,11 @@ impl Lab {
             playback::rebuild(&mut self.workspace, has_time);
         } else if self.workspace.clock.playing {
             let now = self.run(Side::A).session.now();
-            let limits = self.explain.limits(&self.workspace, self.results.replay.limits());
+            let limits = self.explain.limits(&self.workspace, &self.works, self.results.replay.limits());
             let bookmark = self.teach.present.stop().map_or(Time::MAX, |stop| stop.at.max(now));
             let until = limits.until.min(self.teach.guided.play_limit(&self.workspace)).min(bookmark);
-            let awaited = self.explain.watch.awaited(self.run(Side::A));
-            playback::play(&mut self.workspace, real_ms, &Limits { until, ..limits }, awaited, has_time);
-            self.explain.watch.pause_at_response(&mut self.workspace);
+
+            playback::play(&mut self.workspace, real_ms, &Limits { until, ..limits }, has_time);
         }
     }
 
@@ -115,9 +117,13 @@ impl Lab {
 
     fn look(&self) -> impl PartialEq + use<> {
         let link = self.teach.share.card().map(|card| card.address.clone());
-        let pin = (self.has_pin(), self.compare.pin.look());
-        let year = (self.shows_year(), self.compare.year.look(), self.preview.is_some());
-        (self.clock().playing, self.clock().rebuilding, self.compare.trade.look(), link, pin, year)
+        let views = (
+            self.workspace.top(),
+            self.workspace.front(),
+            self.workspace.shows_slider(),
+            self.preview.is_some(),
+        );
+        (self.clock().playing, self.clock().rebuilding, self.compare.trade.look(), link, views)
     }
 
     /// Whether the user or the lab is in the middle of something that takes many frames.
@@ -132,7 +138,7 @@ impl Lab {
             || self.preview.as_ref().is_some_and(|preview| preview.lab.is_animating())
             || self.compare.trade.is_preparing()
             || self.page().shows_all_modes() && self.compare.all_modes.is_preparing()
-            || self.explain.follow.is_advancing()
+            || self.works.shown(&self.workspace).any(Work::is_busy)
             || self.inspect.is_catching_up(&self.workspace)
     }
 

@@ -13,10 +13,7 @@ impl Lab {
         if self.run(Side::A).has_opened_load() {
             view.add_flag(suffix::LOAD);
         }
-        if let Some(op) = self.explain.follow.operation() {
-            view.add(suffix::REQUEST, &op.0);
-        }
-        self.compare.add_designs_to_link(workspace, &mut view);
+        workspace.add_views_to_link(&mut view);
         // A presentation or a scene decides what it shows, and may be hiding a result.
         if !workspace.page.has_tools() {
             return view;
@@ -25,7 +22,7 @@ impl Lab {
         if let Some(tools) = self.teaching_tools.filter(|_| workspace.page.is_open(Panel::SPACE_TIME)) {
             (tools.add_diagram_to_link)(self, &mut view);
         }
-        self.explain.stepper.add_to_link(&mut view);
+
         workspace.add_selection_to_link(&mut view);
         self.compare.add_modes_to_link(workspace, &mut view);
         view.add_switch(suffix::RING, run.prefers_ring);
@@ -36,11 +33,11 @@ impl Lab {
     /// Call it when the runs of a link have been opened, and their events delivered.
     pub(super) fn show_linked_view(&mut self, view: &Suffix) {
         self.workspace.report_earlier_link(view.get(suffix::REQUEST).or(view.get(suffix::WHY)).is_some());
-        self.compare.open_link(&mut self.workspace, view);
-        if self.page().route.is_lab() {
+
+        if self.page().allowed().panels {
             self.workspace.open_linked_panel(view);
             self.teach.share.open_after_replay(self.page().has_tools() && view.get(suffix::SHARE).is_some());
-            self.explain.follow_linked_request(&mut self.workspace, &mut self.maps, view);
+            self.compare.open_linked_modes(view);
         }
         let is_diagram = view.get(suffix::TAB) == Some(Panel::SPACE_TIME.0)
             || matches!(self.page().route, Route::Embed(_, Embedded::Diagram));
@@ -51,18 +48,6 @@ impl Lab {
         if let Some(is_by_client) = view.switch(suffix::BY_CLIENT) {
             self.results.meters.show_by_client(is_by_client);
         }
-        self.explain.stepper.open_link(&mut self.workspace, view);
-    }
-
-    /// Opens the followed request or the stepper of a slide, when the presentation has come to it.
-    pub(super) fn explain_slide(&mut self) {
-        let Some(view) = self.teach.present.take_explanation(&self.workspace) else { return };
-        self.explain.follow.dismiss();
-        self.deliver_events();
-        self.explain.follow_linked_request(&mut self.workspace, &mut self.maps, &view);
-        self.explain.stepper.open_link(&mut self.workspace, &view);
-        if view.get(suffix::BEFORE).is_some() {
-            self.compare.trade.open_link(&self.workspace.runs[Side::A], &view);
-        }
+        self.workspace.open_linked_views(view);
     }
 }

@@ -8,6 +8,7 @@ mod actions;
 mod design;
 mod display;
 mod downloads;
+mod escape;
 mod events;
 mod exits;
 mod experiments;
@@ -22,32 +23,37 @@ mod pasting;
 mod preview;
 mod reports;
 mod sharding_code;
-mod stepping;
+mod slides;
 pub mod still;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod texts;
 mod unfinished_work;
+mod views;
 
 pub use self::downloads::Download;
 use self::downloads::{Deferred, TEACHING_TOOLS, TeachingTools};
 
+pub use self::escape::Escape;
 use self::frame::Activity;
 pub use self::sharding_code::provide_sharding;
+pub use self::views::{provide_tool_views, provide_watch};
 use crate::check::Check;
 use crate::compare::Compare;
 use crate::design::Design;
 use crate::explain::Explain;
+use crate::explain::work::Works;
 use crate::inspect::Inspect;
 use crate::map::Maps;
 use crate::results::Results;
 use crate::state::State;
+use crate::state::page::Page;
 use crate::state::page::announcer::Verbosity;
 use crate::state::page::effect::{Effect, Theme};
+use crate::state::page::host::Hosting;
 use crate::state::page::panels::PanelHeight;
 use crate::state::page::route::Route;
 use crate::state::page::suffix::Suffix;
-use crate::state::page::{Page, Restrictions};
 use crate::state::run::side::Side;
 use crate::state::workspace::saved_runs::StoredRuns;
 use crate::state::workspace::trials::Trials;
@@ -56,6 +62,7 @@ use crate::teach::Teach;
 
 pub struct Lab {
     pub workspace: Workspace,
+    pub works: Works,
     pub state: State,
     pub design: Design,
     pub inspect: Inspect,
@@ -83,7 +90,7 @@ pub struct Preferences {
     /// Whether the system asks for less motion. Then nothing plays by itself.
     pub reduced_motion: bool,
     pub cores: u8,
-    /// See [`Page::is_part`].
+    /// See [`Hosting::is_part`].
     pub is_part: bool,
     pub stored_runs: StoredRuns,
 }
@@ -121,7 +128,7 @@ impl Lab {
         Self::open(base, hash, preferences, Some(&TEACHING_TOOLS))
     }
 
-    /// Like [`Self::new`], for an address that doesn't [need](crate::state::page::downloads::Needs) the tools.
+    /// Like [`Self::new`], for an address that doesn't [need](crate::state::downloads::Needs) the tools.
     pub fn without_teaching_tools(base: &str, hash: &str, preferences: &Preferences) -> Self {
         Self::open(base, hash, preferences, None)
     }
@@ -134,7 +141,7 @@ impl Lab {
     ) -> Self {
         let page = Page {
             base: base.to_owned(),
-            is_part: preferences.is_part,
+            hosting: Hosting { is_part: preferences.is_part, ..Hosting::default() },
             route: Route::Lab,
             theme: preferences.theme,
             shortcuts: !preferences.no_shortcuts,
@@ -143,9 +150,8 @@ impl Lab {
             all_controls: preferences.all_controls,
             panel: None,
             panel_height: preferences.panel_height,
-            year: None,
+
             view: Suffix::default(),
-            restrictions: Restrictions::default(),
         };
         let route = Route::parse(hash);
         // Opening a link directly saves building the first example.
@@ -158,6 +164,7 @@ impl Lab {
         let (workspace, is_open) = Workspace::new(page, link, &preferences.stored_runs);
         let mut lab = Self {
             workspace,
+            works: Works::default(),
             maps: Maps::default(),
             state: State::new(preferences.cores, preferences.verbosity),
             design: Design::default(),
@@ -176,7 +183,7 @@ impl Lab {
         lab.workspace.trials = Trials::new(preferences.cores);
         lab.drop_stale(&Event::Rewritten(Side::A));
         if is_open {
-            lab.workspace.page.route = route;
+            lab.workspace.page.set_route(route);
             lab.arrive(hash, false);
         } else {
             lab.open_address(hash, preferences.stored_runs.number);

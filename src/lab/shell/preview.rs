@@ -1,36 +1,36 @@
-//! Plays a card of the year on the map. The preview is a second lab, so nothing can change, store or share it in place of the
+//! Plays a row of the top view on the map. The preview is a second lab, so nothing can change, store or share it in place of the
 //! user's run.
 
-use netsplit_experiments::year::with_crashes;
-use netsplit_scenario::Scenario;
 use netsplit_scenario::link::{self, SharedRun};
 use netsplit_sim::time::{Span, Time};
 
 use super::{Lab, Preferences};
+use crate::explain::work::PreviewRun;
+use crate::state::page::host::Host;
 use crate::state::page::route::{Embedded, Route};
 use crate::state::run::side::Side;
 
-/// The preview begins this long before its last crash.
+/// The preview begins this long before the moment that matters.
 const LEAD_IN: Span = Span::from_s(1);
 
 pub(super) struct Preview {
-    design: Scenario,
-    order: Vec<u16>,
+    row: usize,
+    run: PreviewRun,
     pub(super) lab: Lab,
     period: [Time; 2],
 }
 
 impl Preview {
-    fn new(design: &Scenario, order: &[u16], reduced_motion: bool) -> Option<Self> {
-        let (scenario, [last_crash, end]) = with_crashes(design, order)?;
-        let start = if reduced_motion { end } else { Time(last_crash.0.saturating_sub(LEAD_IN.0)) };
-        let code = link::encode(&SharedRun { scenario, until: start, hash: None }).ok()?;
+    fn new(row: usize, run: PreviewRun, reduced_motion: bool) -> Option<Self> {
+        let [moment, end] = run.period;
+        let start = if reduced_motion { end } else { Time(moment.0.saturating_sub(LEAD_IN.0)) };
+        let code =
+            link::encode(&SharedRun { scenario: run.scenario.clone(), until: start, hash: None }).ok()?;
         let preferences = Preferences { reduced_motion, ..Preferences::default() };
         let mut lab =
             Lab::without_teaching_tools("", &Route::Embed(code, Embedded::Map).print(), &preferences);
-        // Its map then leaves out the same labels as the user's.
-        lab.workspace.page.year = Some(0);
-        Some(Self { design: design.clone(), order: order.to_vec(), lab, period: [start, end] })
+        lab.workspace.page.hosting.host = Host::Preview;
+        Some(Self { row, run, lab, period: [start, end] })
     }
 
     fn now(&self) -> Time {
@@ -58,17 +58,24 @@ impl Lab {
         Some(if now >= end { 1.0 } else { now.max(start).since(start).as_ms() / end.since(start).as_ms() })
     }
 
-    pub(super) fn play_preview(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) {
-        let Some((design, order)) = self.compare.year.preview().filter(|_| self.shows_year()) else {
+    /// If the view `has_changed`, the row may have another run now.
+    pub(super) fn play_preview(
+        &mut self,
+        has_changed: bool,
+        real_ms: f64,
+        has_time: &mut dyn FnMut() -> bool,
+    ) {
+        let Some(row) = self.workspace.preview() else {
             self.preview = None;
             return;
         };
-        if self
-            .preview
-            .as_ref()
-            .is_none_or(|preview| (&preview.design, &preview.order[..]) != (design, order))
-        {
-            self.preview = Preview::new(design, order, self.page().reduced_motion).map(Box::new);
+        self.preview.take_if(|preview| preview.row != row);
+        if has_changed || self.preview.is_none() {
+            let run = self.works.of(self.workspace.top()).and_then(|work| work.preview(row));
+            if run.as_ref() != self.preview.as_ref().map(|preview| &preview.run) {
+                self.preview =
+                    run.and_then(|run| Preview::new(row, run, self.page().reduced_motion)).map(Box::new);
+            }
         }
         let Some(preview) = &mut self.preview else { return };
         let (has_ended, lab) = (preview.now() >= preview.period[1], &mut preview.lab);

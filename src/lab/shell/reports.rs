@@ -9,7 +9,7 @@ use crate::state::page::outbox::Tone;
 use crate::state::run::side::Side;
 use crate::state::worker::tried::Requester;
 use crate::state::worker::{Report, Task};
-use crate::state::workspace::Workspace;
+use crate::state::workspace::{Event, Workspace};
 use crate::teach::share::files;
 
 impl Lab {
@@ -44,7 +44,7 @@ impl Lab {
         }
     }
 
-    /// The table of two designs, the offers, the trend and the year look for their results in the next frame. The others continue immediately,
+    /// The views and the offers look for their results in the next frame. The others continue immediately,
     /// because a hidden tab has no frames.
     fn on_trial_report(&mut self, worker: u8, report: Report) {
         let (workspace, compare) = (&mut self.workspace, &mut self.compare);
@@ -57,11 +57,9 @@ impl Lab {
                 compare.sweep.advance(workspace);
             }
             Report::Failed(problem) => match workspace.trials.on_failure(worker, &mut workspace.out) {
-                Some(Requester::Trade) => compare.trade.on_failure(),
-                Some(Requester::Trend) => compare.pin.set_failed(true),
-                Some(Requester::Year) => compare.year.set_failed(true),
                 Some(Requester::AllModes) => compare.all_modes.on_failure(problem),
                 Some(Requester::Sweep) => compare.sweep.on_failure(workspace, problem),
+                Some(requester) => workspace.report(Event::TrialsFailed(requester)),
                 None => {}
             },
             _ => {}
@@ -108,8 +106,7 @@ impl Lab {
                         .measure(out, HEADINGS.into_iter().filter(|heading| heading.id == group));
                 }
                 Task::Try { requester: Requester::AllModes, .. } => self.compare.all_modes.retry(),
-                Task::Try { requester: Requester::Year, .. } => self.compare.year.set_failed(false),
-                Task::Try { requester: Requester::Trend, .. } => self.compare.pin.set_failed(false),
+                Task::Try { requester, .. } => workspace.report(Event::TrialsRetried(requester)),
                 Task::CompareRealSystems => self.check.real_systems.compare(out),
                 Task::Open { .. } => self.check.history.check(out),
                 Task::ReadScenario { .. } => out.push(Effect::Work(JobQueue::Scenario, task)),
@@ -121,7 +118,7 @@ impl Lab {
                 // The whole class has been resumed above.
                 Task::TestSolution(_) => {}
                 // The next frame asks again.
-                Task::Judge { .. } | Task::Try { .. } => {}
+                Task::Judge { .. } => {}
             }
         }
     }

@@ -61,7 +61,7 @@ impl Lab {
             let canvas = Canvas { width: size.width, height: size.height };
             return Still::Diagram(draw(recording, &view, &Overlay::default(), canvas).svg());
         }
-        if let Some(ring) = ring(self.run(Side::A), true, size) {
+        if let Some(ring) = ring(&self.workspace, Side::A, size) {
             return Still::Ring(Box::new(ring));
         }
         if layout == Layout::Full {

@@ -1,11 +1,13 @@
-//! The state that all features share: the open runs, the clock, undo, the address, storage and workers.
+//! The state that all features share: the open runs, the views, the clock, undo, the address, storage and workers.
 
+pub mod downloads;
 pub mod examples;
 pub mod geometry;
 pub mod on_demand;
 pub mod page;
 pub mod playback;
 pub mod run;
+pub mod views;
 pub mod worker;
 pub mod workspace;
 

@@ -32,7 +32,7 @@ impl Teach {
     pub fn exit(&self, workspace: &Workspace) -> Option<Exit> {
         let page = &workspace.page;
         match &page.route {
-            _ if page.restrictions.is_presenting => None,
+            _ if !page.allowed().own_work => None,
             Route::History => Some(Exit::HistoryCheck),
             Route::Evidence => Some(Exit::Validation),
             Route::Chapter { .. } => Some(Exit::Scene),
@@ -64,7 +64,7 @@ impl Teach {
             workspace.out.offer(Tone::Plain, says, Offer::ReturnToAssignment);
         }
         let page = &mut workspace.page;
-        (page.restrictions.assignment, page.panel) = (None, None);
+        (page.hosting.assignment.code, page.panel) = (None, None);
         if page.panel_height.is_full() {
             page.panel_height = PanelHeight::default();
         }

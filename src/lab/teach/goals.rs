@@ -4,54 +4,42 @@ use netsplit_sim::ids::OpId;
 
 use super::Teach;
 use super::assignments::test_run::{Next, ShownTest};
-use crate::explain::follow::Choice;
-use crate::explain::{Explain, subject_of};
+use crate::explain::why::subject_of;
+use crate::explain::{Explain, following};
 use crate::map::Maps;
 use crate::results::replay::Replay;
 use crate::state::page::effect::Effect;
 use crate::state::page::emphasis::plain;
 use crate::state::run::causes::Subject;
 use crate::state::run::side::Side;
+use crate::state::views::Choice;
 use crate::state::workspace::Workspace;
 
 impl Teach {
     /// Plays the worst run of the goal with this index, and stops where the harm shows.
-    pub(crate) fn show_test(
-        &mut self,
-        workspace: &mut Workspace,
-        explain: &mut Explain,
-        replay: &mut Replay,
-        goal: usize,
-    ) {
+    pub(crate) fn show_test(&mut self, workspace: &mut Workspace, replay: &mut Replay, goal: usize) {
         let Some(part) = self.assignments.open_test(workspace, goal) else { return };
-        explain.stepper.dismiss();
-        explain.follow.dismiss();
+        workspace.drop_explanation();
         workspace.page.close_panel(&mut workspace.out);
         replay.play_part(workspace, part);
         workspace.out.push(Effect::Show("stage"));
     }
 
     /// Follows the request that the shown test blames.
-    pub(crate) fn follow_victim(&self, workspace: &mut Workspace, explain: &mut Explain, maps: &mut Maps) {
+    pub(crate) fn follow_victim(&self, workspace: &mut Workspace, maps: &mut Maps) {
         if let Some(op) = self.assignments.shown_test().and_then(|test| Some(test.victim.as_ref()?.op)) {
-            explain.follow_request(workspace, maps, Choice::Operation(OpId(op)));
+            following::follow(workspace, maps, Choice::Operation(OpId(op)));
         }
     }
 
     /// Removes the faults of a test, and any that the user has caused.
-    pub(crate) fn return_to_design(
-        &mut self,
-        workspace: &mut Workspace,
-        explain: &mut Explain,
-        replay: &mut Replay,
-    ) {
-        self.end_test(workspace, explain, replay);
+    pub(crate) fn return_to_design(&mut self, workspace: &mut Workspace, replay: &mut Replay) {
+        self.end_test(workspace, replay);
         workspace.out.push(Effect::Show("stage"));
     }
 
-    fn end_test(&mut self, workspace: &mut Workspace, explain: &mut Explain, replay: &mut Replay) {
-        explain.stepper.dismiss();
-        explain.follow.dismiss();
+    fn end_test(&mut self, workspace: &mut Workspace, replay: &mut Replay) {
+        workspace.drop_explanation();
         *replay = Replay::default();
         self.assignments.close_test(workspace);
     }
@@ -81,12 +69,12 @@ impl Teach {
                 let cause = self.cause_of(workspace, explain, op).unwrap_or_default();
                 self.assignments.explain_test(cause);
                 if self.assignments.shown_test().is_some_and(ShownTest::ends_on_request) {
-                    self.follow_victim(workspace, explain, maps);
+                    self.follow_victim(workspace, maps);
                 } else {
                     workspace.out.push(Effect::Show("status"));
                 }
             }
-            Some(Next::ReturnToDesign) => self.end_test(workspace, explain, replay),
+            Some(Next::ReturnToDesign) => self.end_test(workspace, replay),
             None => {}
         }
         self.assignments.tick(workspace);

@@ -39,9 +39,9 @@ impl Teach {
 
     /// Tells the other folders what the open slide or scene hides and forbids.
     pub(crate) fn restrict(&self, workspace: &mut Workspace) {
-        workspace.page.restrictions.hides_results = self.present.hides();
-        workspace.page.restrictions.slide = self.present.mode();
-        workspace.page.restrictions.scene = self.guided.mode(workspace);
+        let scene = self.guided.mode(workspace);
+        workspace.page.hosting.set_scene(scene);
+        workspace.page.hosting.slide = self.present.mode();
     }
 
     pub(crate) fn drop_stale(&mut self, event: &Event) {
@@ -55,7 +55,7 @@ impl Teach {
 
     /// Lets a scene see what the user's action has done.
     pub(crate) fn after_action(&mut self, workspace: &mut Workspace, is_holding: bool) {
-        if workspace.page.restrictions.scene.movable_site.is_some() && !is_holding {
+        if workspace.page.hosting.scene().is_some_and(|scene| scene.movable_site.is_some()) && !is_holding {
             self.guided.on_drop(workspace);
         }
         self.guided.measure(workspace);

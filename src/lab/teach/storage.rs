@@ -27,7 +27,7 @@ impl Teach {
     /// Call it when the browser has refused a write. Preferences get no warning, and slides have
     /// [`check_saved`](crate::teach::present::Present::check_saved).
     pub fn report_not_stored(&mut self, workspace: &mut Workspace, key: &str) {
-        let keeps_progress = !workspace.page.is_embedded() && !workspace.page.restrictions.is_presenting;
+        let keeps_progress = !workspace.page.is_embedded() && workspace.page.allowed().own_work;
         let out = &mut workspace.out;
         match key {
             unfinished::STORED => self.unfinished.report_not_stored(out),

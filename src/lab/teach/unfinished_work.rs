@@ -81,7 +81,7 @@ impl Teach {
     fn kind_of_work(&self, workspace: &Workspace) -> Option<Kind> {
         let page = &workspace.page;
         match page.assignment() {
-            _ if page.restrictions.is_presenting => None,
+            _ if !page.allowed().own_work => None,
             None => (page.has_tools() && !page.is_embedded()).then_some(Kind::Run),
             Some(_) if page.is_open(Panel::ASSIGNMENT) => Some(Kind::Draft),
             Some(_) if page.is_open(Panel::GRADING) || self.assignments.is_puzzle_loading() => None,

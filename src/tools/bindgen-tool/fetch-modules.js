@@ -49,7 +49,8 @@ export function startLoader(files) {
   Object.assign(self, { prefetchLabModules: forModules(prefetchFile), downloadLabModules: forModules(loadFile) });
 
   // This script runs while the first module is still loading, so these arrive in parallel with it. A shared link ends with the
-  // names of its modules, as in `#/lab/CODE?raft&sharding`.
+  // names of its modules, as in `#/lab/CODE?raft&sharding`. A watched key has a module too.
   const [, named = ''] = /^#\/(?:lab|embed)\/[^?]*\?(.*)/.exec(location.hash) ?? [];
-  for (const file of filesOf(named.split('&'))) loadFile(file);
+  const names = named.split('&').map((part) => (/^key=(?!none)/.test(part) ? 'watch' : part));
+  for (const file of filesOf(names)) loadFile(file);
 }

@@ -6,10 +6,14 @@ use std::fmt::Write;
 
 use netsplit_lab::compare::trade::table::{Cell, Row};
 use netsplit_lab::compare::year::view::{Button, Card, Table};
-use netsplit_lab::compare::year::{self, UPTIMES};
+use netsplit_lab::compare::year::{self, Year};
+use netsplit_lab::results::status::Tone;
+use netsplit_lab::state::views::{Kind, UPTIMES};
 
 use super::trade::{DESIGNS, row};
-use crate::state::widgets::fields::typed;
+use crate::results::buttons::Buttons;
+use crate::results::views::{Column, ViewCode};
+use crate::state::widgets::fields::{entered, typed};
 use crate::state::widgets::icons::{Icon, button};
 use crate::state::widgets::prelude::*;
 
@@ -18,9 +22,43 @@ const DAYS_PER_ROW: u32 = 25;
 /// A card with more nodes has no room for their marks.
 const MOST_MARKS: usize = 4;
 
-pub(crate) fn slider(handle: &Handle) -> Html {
+pub(crate) static YEAR: ViewCode = ViewCode {
+    class: |_| Some("with-year"),
+    controls,
+    ..ViewCode::new(Kind::Year, Column::BelowHeadline { body, buttons })
+};
+
+/// An embed or a slide has no button to open the year again.
+fn onclose(handle: &Handle) -> Option<Callback<MouseEvent>> {
+    handle.read().page().has_tools().then(|| handle.press(|lab, _| year::close(&mut lab.workspace)))
+}
+
+/// Under an explanation, the slider would change nothing that can be seen.
+fn controls(handle: &Handle) -> Option<Html> {
+    let views = &handle.read().workspace.views;
+    let position = views.year().filter(|_| views.explanation().is_none())?.uptime;
+    let onmove = handle.on(|lab, _, position: String| year::choose_uptime(&mut lab.workspace, &position));
+    Some(slider(position, &onmove, onclose(handle)))
+}
+
+fn body(handle: &Handle, _: Tone) -> Html {
     let lab = handle.read();
-    let position = lab.page().year.unwrap_or(0);
+    let year = lab.works.get::<Year>();
+    let table = year.and_then(|year| year.table(&lab.workspace));
+    let preview = year.and_then(|year| year.preview_caption(&lab.workspace)).zip(lab.preview_progress());
+    let onwatch = handle.on(|lab, _, down| lab.workspace.choose_preview(down));
+    html! { <YearColumn {table} {preview} {onwatch} onclose={onclose(handle)} /> }
+}
+
+/// The run's own buttons are about its faults, which the year leaves out.
+fn buttons(handle: &Handle, _: Buttons) -> Html {
+    let lab = handle.read();
+    let button = lab.works.get::<Year>().and_then(|year| year.button(&lab.workspace));
+    let onclick = handle.press(|lab, _| lab.with_work(Year::accept));
+    html! { <div class="actions">{ for button.map(|button| offer(button, onclick)) }</div> }
+}
+
+fn slider(position: usize, onmove: &Callback<String>, onclose: Option<Callback<MouseEvent>>) -> Html {
     let percent = texts::percent(UPTIMES[position].0);
     html! {
         <>
@@ -28,64 +66,56 @@ pub(crate) fn slider(handle: &Handle) -> Html {
             { typed(html! {
                 <input type="range" id="uptime" data-control="uptime" min="0" max={(UPTIMES.len() - 1).to_string()}
                     value={position.to_string()} aria-valuetext={format!("{percent} {}", texts::OF_THE_TIME)}
-                    oninput={handle.enter(|lab, _, position| year::choose_uptime(&mut lab.workspace, &position))} />
+                    oninput={entered(onmove)} />
             }) }
             <span class="pinned-value uptime" aria-hidden="true"><b translate="no">{ percent }</b>{ " " }<span>{ texts::OF_THE_TIME }</span></span>
-            // An embed or a slide has no button to open it again.
-            if lab.page().has_tools() {
-                <button type="button" class="text map-link" data-control="close-year"
-                    onclick={handle.press(|lab, _| year::close(&mut lab.workspace))}>{ texts::CLOSE }</button>
+            if let Some(onclick) = onclose {
+                <button type="button" class="text map-link" data-control="close-year" {onclick}>{ texts::CLOSE }</button>
             }
         </>
     }
 }
 
-#[component]
-pub(crate) fn YearColumn(HandleProps { handle }: &HandleProps) -> Html {
-    let lab = &*handle.read();
-    let table = lab.compare.year.table(&lab.workspace).map(|one| table(one, lab, handle));
-    let offer = |Button { is_ready, details }| {
-        // A disabled button would lose the keyboard's focus.
-        html! {
-            <>
-                <button type="button" class="pill main offer" data-control={is_ready.then_some("stay-up-longer")}
-                    aria-disabled={(!is_ready).then_some("true")} aria-describedby="year-details"
-                    onclick={handle.press(|lab, _| lab.compare.year.accept(&mut lab.workspace))}>{ texts::STAY_UP_LONGER }</button>
-                <p id="year-details" data-year-details="">{ details }</p>
-            </>
-        }
-    };
+fn offer(Button { is_ready, details }: Button, onclick: Callback<MouseEvent>) -> Html {
+    // A disabled button would lose the keyboard's focus.
     html! {
         <>
-            <section class="designs year" aria-label={texts::ONE_YEAR}>{ table.unwrap_or_default() }</section>
-            <div class="actions">{ lab.compare.year.button(&lab.workspace).map(offer).unwrap_or_default() }</div>
+            <button type="button" class="pill main offer" data-control={is_ready.then_some("stay-up-longer")}
+                aria-disabled={(!is_ready).then_some("true")} aria-describedby="year-details" {onclick}>{ texts::STAY_UP_LONGER }</button>
+            <p id="year-details" data-year-details="">{ details }</p>
         </>
     }
 }
 
+#[derive(Properties, PartialEq)]
+struct Props {
+    /// It gets a card's number of failed nodes, or `None` for the user's own run.
+    onwatch: Callback<Option<usize>>,
+    onclose: Option<Callback<MouseEvent>>,
+    /// `None` until both designs have a figure.
+    table: Option<Table>,
+    /// The caption of the card that plays on the map, and the fraction that has been played.
+    preview: Option<(String, f64)>,
+}
+
+#[component]
+fn YearColumn(props: &Props) -> Html {
+    html! { <section class="designs year" aria-label={texts::ONE_YEAR}>{ props.table.clone().map(|one| table(one, props)).unwrap_or_default() }</section> }
+}
+
 fn table(
     Table { designs, days, writes, rows, cards, notes, is_final }: Table,
-    lab: &Lab,
-    handle: &Handle,
+    Props { onwatch, onclose, preview, .. }: &Props,
 ) -> Html {
     let heading = |([name, need], design): ([String; 2], &'static str)| {
         html! { <th scope="col" data-design={design}>{ name.replace(" = ", "\u{a0}=\u{a0}") }{ " " }<small>{ need }</small></th> }
     };
-    let close = || {
-        button(
-            Icon::CLOSE,
-            texts::CLOSE_THE_YEAR,
-            "year-close",
-            false,
-            handle.press(|lab, _| year::close(&mut lab.workspace)),
-        )
-    };
-    let preview = lab.compare.year.preview_caption().zip(lab.preview_progress());
+    let close = |onclick| button(Icon::CLOSE, texts::CLOSE_THE_YEAR, "year-close", false, onclick);
     html! {
         <>
             <table data-year={if is_final { "final" } else { "counting" }}>
                 <thead><tr>
-                    <td>{ for lab.page().has_tools().then(close) }<span>{ texts::ONE_YEAR }</span></td>
+                    <td>{ for onclose.clone().map(close) }<span>{ texts::ONE_YEAR }</span></td>
                     { for designs.into_iter().zip(DESIGNS).map(heading) }
                 </tr></thead>
                 <tbody>{ writes_row(writes, days) }<>{ for rows.into_iter().map(row) }</></tbody>
@@ -93,7 +123,7 @@ fn table(
             if let Some((caption, progress)) = preview {
                 <p class="year-hint" data-preview="">{ caption }<progress value={format!("{progress:.2}")} aria-label={texts::PROGRESS} /></p>
             } else { <p class="year-hint">{ texts::CARDS }</p> }
-            <div class="year-cards">{ for cards.into_iter().map(|one| card(one, handle)) }</div>
+            <div class="year-cards">{ for cards.into_iter().map(|one| card(one, onwatch)) }</div>
             <p class="year-notes">{ notes.join(" ") }</p>
         </>
     }
@@ -126,7 +156,7 @@ fn squares(days: f64) -> String {
 
 fn card(
     Card { down, nodes, heading, time, failed, result, before, is_watched }: Card,
-    handle: &Handle,
+    onwatch: &Callback<Option<usize>>,
 ) -> Html {
     let mark = |node| {
         if node + down < nodes {
@@ -139,7 +169,7 @@ fn card(
     html! {
         <button key={down} type="button" {class} data-down={down.to_string()} aria-pressed={is_watched.to_string()}
             title={if is_watched { texts::SHOW_OWN_RUN } else { texts::WATCH }}
-            onclick={handle.press(move |lab, _| lab.compare.year.watch((!is_watched).then_some(down)))}>
+            onclick={onwatch.reform(move |_| (!is_watched).then_some(down))}>
             if nodes <= MOST_MARKS { <span class="marks" aria-hidden="true">{ for (0..nodes).map(mark) }</span> }
             <span>{ heading }</span>{ " " }<b>{ time }</b>{ " " }<em>{ result }</em>
             if let Some(before) = before { { " " }<small>{ before }</small> }

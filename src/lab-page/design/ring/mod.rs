@@ -39,7 +39,7 @@ pub(crate) fn switch(handle: &Handle) -> Html {
         toggle(name, words, run.shows_ring() == shows_ring, onclick)
     };
     html! {
-        if run.can_show_ring() {
+        if ring::can_switch(&lab.workspace, handle.side(lab)) {
             <div class="ring-switch" role="group" aria-label={texts::VIEW}>
                 { button("show-shards", texts::SHARDS, false) }<span aria-hidden="true">{ "·" }</span>{ button("show-ring", texts::RING, true) }
             </div>

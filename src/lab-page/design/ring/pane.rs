@@ -34,7 +34,7 @@ pub(super) fn Pane(HandleProps { handle }: &HandleProps) -> Html {
             move || drop(watch)
         }
     });
-    let ring = handle.look(|lab, side| ring(lab.run(side), lab.workspace.shows_results(side), *size));
+    let ring = handle.look(|lab, side| ring(&lab.workspace, side, *size));
     html! { <div class="ring-pane" ref={place}>{ ring.map(|ring| picture(&Rc::new(ring), handle)) }{ virtual_nodes_menu(handle) }</div> }
 }
 

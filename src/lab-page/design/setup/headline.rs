@@ -1,7 +1,7 @@
 //! The sentence that describes the cluster. Each underlined phrase opens a menu that floats over the map.
 
 use netsplit_lab::design::setup::headline::{self, Choice, FOCUSED_CHOICE, Part, Phrase};
-use netsplit_lab::state::page::downloads::Needs;
+use netsplit_lab::state::downloads::Needs;
 
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::texts::MORE_CHOICES;

@@ -13,6 +13,7 @@ use crate::state::browser::diagram_input::watch;
 use crate::state::browser::platform::type_scale;
 use crate::state::widgets::fields::typed;
 use crate::state::widgets::prelude::*;
+use netsplit_lab::design::sharding::ring::can_switch;
 
 /// The band is assumed to be this much narrower than the map, until the page has measured it.
 const MARGINS: f64 = 32.0;
@@ -51,12 +52,13 @@ fn Band(HandleProps { handle }: &HandleProps) -> Html {
     let run = lab.run(side);
     let Some(shards) = run.shards() else { return html! {} };
     let (controls, keys) = (card::controls(lab, handle, &shards), band::key_count(&shards));
-    let beside = text_width(&keys, 16.0) + FIELD_ROOM + if run.can_show_ring() { SWITCH_ROOM } else { 0.0 };
+    let beside =
+        text_width(&keys, 16.0) + FIELD_ROOM + if can_switch(workspace, side) { SWITCH_ROOM } else { 0.0 };
     let picture =
         lab.design.sharding.bar(workspace, side, if width < NARROW { width } else { width - beside });
     let feedback = lab.band_feedback(side);
     let line = match &feedback {
-        Some(feedback) => headline::view(feedback, band::headline_colour(run)),
+        Some(feedback) => headline::view(feedback, band::headline_colour(workspace, side)),
         None => band::remark(run).map(Html::from).unwrap_or_default(),
     };
     let on_bar = handle.listen(|handle, input: Input| {

@@ -1,17 +1,22 @@
 //! Draws the followed request's messages on the map. The waterfall has the same content as text.
 
 use netsplit_lab::explain::follow::arrows::{Arrow, Arrows, Look, Plan, StopMark};
-use netsplit_lab::state::geometry::{Curve, Rect};
+use netsplit_lab::state::geometry::{Curve, Rect, Size};
+use netsplit_scenario::model::names::Names;
 
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::shapes::{head, message, path, rect, shaft, text};
 
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) plan: Option<Plan>,
+    pub(super) size: Size,
+    pub(super) names: Names,
+}
+
 #[component]
-pub(crate) fn FollowArrows(HandleProps { handle }: &HandleProps) -> Html {
-    let lab = handle.read();
-    let (size, names) = (lab.maps[Side::A].size(), &lab.run(Side::A).names);
-    let plan = lab.explain.follow.arrow_plan(lab.map(Side::A), size);
-    let laid_out = use_memo(plan, |plan| plan.as_ref().map(Plan::lay_out));
+pub(super) fn FollowArrows(Props { plan, size, names }: &Props) -> Html {
+    let laid_out = use_memo(plan.clone(), |plan| plan.as_ref().map(Plan::lay_out));
     let Some(Arrows { arrows, stop }) = &*laid_out else { return Html::default() };
     let line = |Arrow { route, curve, .. }: &Arrow| {
         let back = Curve { from: curve.to, to: curve.from, ..*curve };

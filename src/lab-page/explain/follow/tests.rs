@@ -1,9 +1,9 @@
 //! Renders the view that follows a request.
 
-use netsplit_lab::explain::follow::Choice;
 use netsplit_lab::map::menu::model::Command;
 use netsplit_lab::state::geometry::Size;
 use netsplit_lab::state::playback;
+use netsplit_lab::state::views::Choice;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{Call, Many};
 use netsplit_sim::ids::Value;
@@ -11,6 +11,7 @@ use netsplit_sim::ids::Value;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{keep, lab_at, open_text, page, picture, settle, values};
 use crate::state::widgets::prelude::*;
+use netsplit_lab::explain::follow::Follow;
 
 /// Ada's write in three cities, after these actions.
 fn written(settings: &str, nodes: usize, actions: &[Action]) -> Lab {
@@ -60,12 +61,11 @@ fn the_page_shows_the_same_numbers_on_the_map_and_in_the_waterfall() {
     ];
     for (name, mut lab, has_failed) in runs {
         lab.tick(20.0, &mut || true);
-        let trace = lab.explain.follow.trace().expect(name).clone();
-        let (map, waterfall, caption);
+        let trace = lab.works.get::<Follow>().unwrap().trace().expect(name).clone();
+        let (map, waterfall);
         lab.resize(Size { width: 819.0, height: 489.0 });
         (lab, map) = picture(lab, "stage");
-        (lab, waterfall) = picture(lab, "waterfall");
-        (lab, caption) = picture(lab, "follow");
+        (lab, waterfall) = picture(lab, "column");
         let hops = values(&waterfall, "data-path-part").iter().filter(|kind| **kind == "network").count();
         assert!(hops > 0 && hops == trace.critical_hops().count(), "{name}");
         let labels = map.split("class=\"label\"").skip(1).filter_map(|rest| rest.split(['>', '<']).nth(1));
@@ -74,7 +74,7 @@ fn the_page_shows_the_same_numbers_on_the_map_and_in_the_waterfall() {
         numbers.sort_unstable();
         assert_eq!(numbers, (1..=hops).collect::<Vec<_>>(), "{name}");
         assert_eq!(values(&waterfall, "data-value")[0], trace.latency().0.to_string());
-        assert_eq!(values(&caption, "data-control"), ["follow-next", "follow-done"]);
+        assert_eq!(values(&waterfall, "data-control")[..2], ["follow-next", "follow-done"]);
         assert!(map.contains("dimmed"), "{name}");
         for sign in [
             map.contains("data-stop=\"n1\""),
@@ -85,9 +85,7 @@ fn the_page_shows_the_same_numbers_on_the_map_and_in_the_waterfall() {
         }
         lab.resize(Size { width: 390.0, height: 321.0 });
         let (_, small) = picture(lab, "stage");
-        for (part, html) in
-            [("map", map), ("small-map", small), ("waterfall", waterfall), ("caption", caption)]
-        {
+        for (part, html) in [("map", map), ("small-map", small), ("waterfall", waterfall)] {
             keep("follow", &format!("{name}-{part}"), &html);
         }
     }
@@ -147,9 +145,8 @@ fn a_sharded_map_names_each_nodes_part_and_a_query_has_a_row_for_each_shard() {
             query => lab.run_command(Side::A, &Command::One(query.clone())),
         });
         lab.tick(20.0, &mut || true);
-        let (waterfall, caption);
-        (lab, waterfall) = picture(lab, "waterfall");
-        (lab, caption) = picture(lab, "follow");
+        let waterfall;
+        (lab, waterfall) = picture(lab, "column");
         assert_eq!(values(&waterfall, "data-query-shard").len(), shards, "{name}");
         let mark = if is_crashed { "no response" } else { "slowest" };
         assert_eq!(values(&waterfall, "data-mark").last(), (shards > 0).then_some(&mark), "{name}");
@@ -159,15 +156,13 @@ fn a_sharded_map_names_each_nodes_part_and_a_query_has_a_row_for_each_shard() {
             let map;
             (lab, map) = picture(lab, "stage");
             keep("follow", &format!("{name}-{part}"), &map);
-            let roles = &lab.explain.follow.route().expect(name).roles;
+            let roles = &lab.works.get::<Follow>().unwrap().route().expect(name).roles;
             assert!(!roles.is_empty(), "{name}");
             for (_, role) in roles {
                 assert!(map.contains(&format!(">{}<", role.word())), "{name}, {part}: {role:?}");
             }
         }
-        for (part, html) in
-            [("waterfall", waterfall), ("caption", caption), ("status", status), ("menu", menu)]
-        {
+        for (part, html) in [("waterfall", waterfall), ("status", status), ("menu", menu)] {
             keep("follow", &format!("{name}-{part}"), &html);
         }
     }

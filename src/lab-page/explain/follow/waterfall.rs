@@ -1,11 +1,11 @@
 //! Draws the followed request's waterfall, with its total and the stacked bar of what the time was spent on.
 
 use netsplit_geometry::css_percent;
-use netsplit_lab::Effect;
+
 use netsplit_lab::explain::follow::fan_out::{FanOutRows, ShardRow};
 use netsplit_lab::explain::follow::waterfall::{Bar, Row, Waterfall};
-use netsplit_scenario::request_trace::RequestTrace;
 use netsplit_shards::names::Colour;
+use netsplit_sim::time::Span;
 
 use super::texts;
 use crate::state::widgets::buttons::link;
@@ -16,27 +16,38 @@ const ROOMY_ROWS: usize = 10;
 /// The narrowest bar that can be seen, in percent.
 const THINNEST: f64 = 1.0;
 
-#[component]
-pub(crate) fn FollowWaterfall(HandleProps { handle }: &HandleProps) -> Html {
-    let lab = handle.read();
-    let run = lab.run(Side::A);
-    let go_to_end = handle.press(|lab, _| {
-        lab.explain.follow.go_to_end(&mut lab.workspace);
-        // This button disappears, so the keyboard's focus needs a new place.
-        lab.workspace.out.push(Effect::Show("follow"));
-    });
-    let offer = lab.explain.follow.reason_to_go_to_end(run).map(|reason| {
-        html! { <p class="follow-offer">{ reason }{ " " }{ link("follow-end", texts::GO_TO_END, go_to_end) }</p> }
-    });
-    match lab.explain.follow.trace() {
-        Some(trace) => draw(trace, Waterfall::of(run, trace, lab.explain.follow.route()), offer),
-        None => offer.unwrap_or_default(),
-    }
+#[derive(Clone, PartialEq)]
+pub(super) struct Request {
+    pub(super) op: OpId,
+    pub(super) latency: Span,
+    pub(super) has_failed: bool,
+    pub(super) waterfall: Waterfall,
 }
 
-fn draw(trace: &RequestTrace, waterfall: Waterfall, offer: Option<Html>) -> Html {
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) onend: Callback<MouseEvent>,
+    /// `None` while it has no trace.
+    pub(super) request: Option<Request>,
+    /// Why the playhead should move to the request's end, if it should.
+    pub(super) reason_to_go: Option<&'static str>,
+}
+
+#[component]
+pub(super) fn FollowWaterfall(Props { onend, request, reason_to_go }: &Props) -> Html {
+    let offer = reason_to_go.map(|reason| {
+        html! { <p class="follow-offer">{ reason }{ " " }{ link("follow-end", texts::GO_TO_END, onend.clone()) }</p> }
+    });
+    let content = match request {
+        Some(request) => draw(request.clone(), offer),
+        None => offer.unwrap_or_default(),
+    };
+    html! { <section class="waterfall" aria-label={texts::WATERFALL}>{ content }</section> }
+}
+
+fn draw(Request { op, latency, has_failed, waterfall }: Request, offer: Option<Html>) -> Html {
     let Waterfall { title, subtitle, outcome, ticks, rows, fan_out, totals, stop, others } = waterfall;
-    let (latency, has_failed) = (trace.latency(), trace.stop.is_some() && !trace.is_pending());
+
     let tick =
         |(x, label): &(f64, String)| html! { <text x={css_percent(*x)} y="0.9em">{ label.clone() }</text> };
     let total = |bar: &Bar| {
@@ -58,7 +69,7 @@ fn draw(trace: &RequestTrace, waterfall: Waterfall, offer: Option<Html>) -> Html
     }
     html! {
         <>
-            <header class={has_failed.then_some("failed")} data-request={trace.operation.id.0.to_string()} data-value={latency.0.to_string()}>
+            <header class={has_failed.then_some("failed")} data-request={op.0.to_string()} data-value={latency.0.to_string()}>
                 <h2>{ title }</h2>
                 <b>{ units::three_digits(latency.as_ms()) }<i>{ " ms" }</i></b>
                 <p>{ subtitle }{ " " }{ outcome }</p>

@@ -3,7 +3,7 @@
 use netsplit_lab::explain::finding::Finding;
 use netsplit_lab::explain::finding::bars::{Bar, Look};
 use netsplit_lab::explain::finding::evidence::{Entry, LogDivergence, LostWrites};
-use netsplit_lab::state::run::Run;
+use netsplit_scenario::model::names::Names;
 
 use super::texts;
 use crate::results::status::marked;
@@ -12,26 +12,26 @@ use crate::state::widgets::prelude::*;
 use crate::state::widgets::tables::facts;
 
 /// `current` is the index of the stepper's step.
-pub(super) fn view(finding: &Finding, current: usize, run: &Run) -> Html {
-    let (Finding { title, bars, says, terms, .. }, names) = (finding, run.session.names());
+pub(super) fn view(finding: &Finding, current: usize, names: &Names, term_word: &str) -> Html {
+    let Finding { title, bars, says, terms, .. } = finding;
     let is_here = finding.answer == Some(current);
     let is_headline = is_here && finding.is_headline;
     html! {
         <div class={classes!("step-chart", (is_here && finding.logs.is_some()).then_some("with-logs"))}>
             if !is_headline { <h3>{ marked(title, names) }</h3> }
-            <ol class="why-chart">{ for bars.iter().map(|one| bar(one, finding.index_of(&one.step), run)) }</ol>
+            <ol class="why-chart">{ for bars.iter().map(|one| bar(one, finding.index_of(&one.step), names)) }</ol>
             <small>{ texts::NOT_TO_SCALE }</small>
             if is_here {
                 <p>if !is_headline { { marked(says, names) }{ " " } }{ terms }</p>
                 if let Some(lost) = &finding.lost { { lost_writes(lost) } }
-                if let Some(logs) = &finding.logs { { two_logs(logs, run) } }
+                if let Some(logs) = &finding.logs { { two_logs(logs, term_word) } }
             }
         </div>
     }
 }
 
 /// The words are beside the bar, because a column is too narrow to have them inside it.
-fn bar(bar: &Bar, index: Option<usize>, run: &Run) -> Html {
+fn bar(bar: &Bar, index: Option<usize>, names: &Names) -> Html {
     let look = match bar.look {
         Look::Plain => "plain",
         Look::Fault => "fault",
@@ -43,7 +43,7 @@ fn bar(bar: &Bar, index: Option<usize>, run: &Run) -> Html {
     let [left, right] = bar.edges.map(|edge| 100.0 * edge);
     html! {
         <li data-bar={look}>
-            <span>{ marked(&bar.step.text, run.session.names()) }</span>
+            <span>{ marked(&bar.step.text, names) }</span>
             <span class="lane">
                 <span ~style={style(&format!("margin-left:{left:.1}%;width:{:.1}%", right - left))}>if let Some(index) = index { <i class="number">{ index + 1 }</i> }</span>
             </span>
@@ -61,9 +61,9 @@ fn lost_writes(LostWrites { title, count, list }: &LostWrites) -> Html {
     }
 }
 
-fn two_logs(LogDivergence { says, logs }: &LogDivergence, run: &Run) -> Html {
+fn two_logs(LogDivergence { says, logs }: &LogDivergence, term_word: &str) -> Html {
     let entry = |Entry { term, value, is_doomed }: &Entry| {
-        html! { <td class={is_doomed.then_some("doomed")}><small>{ term.map(|term| run.describe_term(term)) }</small>{ value }</td> }
+        html! { <td class={is_doomed.then_some("doomed")}><small>{ term.map(|term| format!("{term_word} {term}")) }</small>{ value }</td> }
     };
     html! {
         <table class="two-logs">

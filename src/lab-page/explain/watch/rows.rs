@@ -1,6 +1,5 @@
 //! The clients' values and buttons in rows below the map, where the map has no room for their cards.
 
-use netsplit_lab::map::layout::watching::MOST_CARDS;
 use netsplit_lab::map::picture::values::{ClientValues, send_hook};
 use netsplit_lab::state::geometry::Rect;
 use netsplit_lab::state::run::values::{Look, ValueTile};
@@ -13,25 +12,28 @@ use crate::state::widgets::value_tile::{side_by_side, width};
 
 const TILE: f64 = 28.0;
 
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) onsend: Callback<(ClientId, Call)>,
+    pub(super) clients: Vec<ClientValues>,
+    pub(super) are_many: bool,
+}
+
 #[component]
-pub(crate) fn ClientRows(HandleProps { handle }: &HandleProps) -> Html {
-    let lab = handle.read();
-    let map = lab.map(lab.shown_side());
+pub(super) fn ClientRows(Props { onsend, clients, are_many }: &Props) -> Html {
     html! {
-        if lab.workspace.is_watching() && map.has_client_rows() {
-            <ul class={classes!("client-rows", (map.run.frame.clients.len() > MOST_CARDS).then_some("many"))} aria-label={texts::CLIENTS}>
-                { for map.run.frame.clients.iter().filter_map(|client| map.client_values(client.id)).map(|values| row(&values, handle)) }
-            </ul>
-        }
+        <ul class={classes!("client-rows", are_many.then_some("many"))} aria-label={texts::CLIENTS}>
+            { for clients.iter().map(|values| row(values, onsend)) }
+        </ul>
     }
 }
 
-fn row(values: &ClientValues, handle: &Handle) -> Html {
+fn row(values: &ClientValues, onsend: &Callback<(ClientId, Call)>) -> Html {
     let button = |(label, call): &(String, Call)| {
         let (client, call) = (values.client, *call);
         html! {
             <button type="button" class="pill" data-send={send_hook(call)} aria-label={texts::send(label, &values.name)}
-                onclick={handle.to(To::A).press(move |lab, _| lab.send_watched(client, call))}>{ label.clone() }</button>
+                onclick={onsend.reform(move |_| (client, call))}>{ label.clone() }</button>
         }
     };
     html! {

@@ -2,11 +2,11 @@
 //! still pending; a dashed one has an unknown outcome. While the history is linearizable, each tick is a moment at which its
 //! operation may have taken effect. Otherwise the operations of the witness are marked.
 
-use netsplit_lab::explain::follow::Choice;
 use netsplit_lab::inspect::views::operations;
 use netsplit_lab::inspect::views::operations::bars::{Bar, Bars, ROW, bars};
 use netsplit_lab::inspect::views::operations::card::explained;
 use netsplit_lab::inspect::views::spacetime::MARGIN;
+use netsplit_lab::state::views::Choice;
 use netsplit_lab::{queries, state::playback};
 use netsplit_scenario::describe::fault_spans::FaultSpan;
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome};
@@ -20,6 +20,7 @@ use crate::state::widgets::icons::closer;
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::shapes::px;
 use crate::state::widgets::terms::linked;
+use netsplit_lab::state::views;
 
 pub(crate) const PANEL: PanelView = PanelView::new::<Operations>(Panel::OPERATIONS, texts::OPERATIONS_TAB);
 
@@ -269,7 +270,7 @@ pub(super) fn card(lab: &Lab, operation: &Operation, handle: &Handle) -> Html {
             }) }
             { for lines.into_iter().map(|line| html! { <p>{ line }</p> }) }
             <p class="op-ways">
-                if lab.workspace.can_follow_requests() { { link("operation-follow", texts::FOLLOW_THIS, follow) } }
+                if lab.workspace.can_show(views::Kind::Request) { { link("operation-follow", texts::FOLLOW_THIS, follow) } }
                 { link("operation-call", texts::GO_TO_CALL, go(operation.invoked_event)) }
                 if operation.returned.is_some() { { link("operation-answer", texts::GO_TO_RESPONSE, go(operation.returned_event)) } }
                 if let Some(&Operation { id, call, .. }) = source {

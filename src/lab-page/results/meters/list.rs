@@ -4,9 +4,12 @@ use netsplit_geometry::css_percent;
 use netsplit_lab::results::meters::numbers::Kind;
 use netsplit_lab::results::meters::{Meter, MetersView};
 use netsplit_lab::results::status::Tone;
+use netsplit_lab::state::page::host::Host;
 use netsplit_lab::state::page::route::{Embedded, Route};
+use netsplit_lab::state::views;
 
 use super::{Form, flag, meter, play_offer, texts};
+use crate::results::views::{Column, ViewCode};
 use crate::state::widgets::icons::{Icon, icon};
 use crate::state::widgets::lazy::SHARDING;
 use crate::state::widgets::panel::View;
@@ -21,8 +24,25 @@ pub(crate) enum Open {
     None,
 }
 
-/// The meters in the result column. `tone` is the headline's, and `key_picture` draws a watched key.
-pub(crate) fn in_column(handle: &Handle, tone: Tone, key_picture: View) -> Html {
+pub(crate) static METERS: ViewCode =
+    ViewCode::new(views::Kind::Meters, Column::BelowHeadline { body, buttons: |_, buttons| buttons.row() });
+
+pub(crate) fn body(handle: &Handle, tone: Tone) -> Html {
+    in_column(handle, tone, None)
+}
+
+/// Puts the meters of the keys that are moving above a view's own content.
+pub(crate) fn below_moves(handle: &Handle, content: Html) -> Html {
+    html! { <>{ SHARDING.get().map(|code| (code.move_meters)(handle)).unwrap_or_default() }{ content }</> }
+}
+
+/// The meters in the result column. `tone` is the headline's. A view's `picture` takes their room, if it fits.
+pub(crate) fn in_column(handle: &Handle, tone: Tone, picture: Option<View>) -> Html {
+    let shows_meters = handle.read().shows_meters();
+    below_moves(handle, if shows_meters { for_host(handle, tone, picture) } else { Html::default() })
+}
+
+fn for_host(handle: &Handle, tone: Tone, picture: Option<View>) -> Html {
     let view = handle.write().meters_view();
     let open = {
         let lab = handle.read();
@@ -32,19 +52,21 @@ pub(crate) fn in_column(handle: &Handle, tone: Tone, key_picture: View) -> Html 
             Route::Chapter { .. } => Open::All,
             Route::Embed(_, shown) if shown != Embedded::Meters => Open::None,
             _ if lab.teach.present.is_on() && lab.teach.present.has_bet() => Open::None,
-            _ if lab.workspace.is_watching() && !lab.is_comparing() && view.throughput.is_none() => {
+            _ if let Some(picture) = picture.filter(|_| !lab.is_comparing() && view.throughput.is_none()) => {
                 drop(lab);
-                return below_watched_key(view, key_picture(handle), handle);
+                return below_picture(view, picture(handle), handle);
             }
-            _ if has_room && (lab.is_comparing() || lab.page().route.is_embed()) => Open::All,
+            _ if has_room && (lab.is_comparing() || matches!(lab.page().hosting.host, Host::Embed)) => {
+                Open::All
+            }
             _ => Open::ForHeadline(tone),
         }
     };
     draw(view, open, handle)
 }
 
-/// While a key is watched, its picture takes the room of the meters, which are folded away.
-fn below_watched_key(view: MetersView, picture: Html, handle: &Handle) -> Html {
+/// The meters are folded away.
+fn below_picture(view: MetersView, picture: Html, handle: &Handle) -> Html {
     let counts: Html =
         view.counts.iter().map(|count| html! { <>{ " " }<b>{ count.text.clone() }</b></> }).collect();
     let spoken = spoken(&view.spoken);
@@ -61,7 +83,7 @@ fn below_watched_key(view: MetersView, picture: Html, handle: &Handle) -> Html {
 }
 
 pub(crate) fn draw(mut view: MetersView, open: Open, handle: &Handle) -> Html {
-    view.by_shard.take_if(|_| open == Open::None || handle.read().page().route.is_chapter());
+    view.by_shard.take_if(|_| open == Open::None || !handle.read().page().allowed().details);
     let class = classes!(
         "meter-list",
         (open == Open::None).then_some("lines"),

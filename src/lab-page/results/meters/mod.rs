@@ -10,7 +10,7 @@ mod texts;
 use std::rc::Rc;
 
 use netsplit_geometry::css_percent;
-use netsplit_lab::explain::follow::Choice;
+
 use netsplit_lab::results::meters::Meter;
 use netsplit_lab::results::meters::numbers::{Count, Headline, Kind, Number};
 use netsplit_lab::results::meters::strips::{Label, Strip};
@@ -24,6 +24,8 @@ use crate::state::widgets::icons::{Icon, icon};
 use crate::state::widgets::lazy::SHARDING;
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::translate_unless_number;
+use netsplit_lab::explain::stepper;
+use netsplit_lab::state::views;
 
 fn play_offer(handle: &Handle) -> Html {
     let onclick = handle.to(To::A).press(|lab, _| {
@@ -45,7 +47,7 @@ fn flag(Flag { x, title, .. }: &Flag) -> Html {
 fn explain(handle: &Handle, (side, subject): (Side, Subject)) {
     handle
         .to(if side == Side::A { To::A } else { To::B })
-        .act(move |lab, side| lab.explain.stepper.open(&mut lab.workspace, side, subject));
+        .act(move |lab, side| stepper::open(&mut lab.workspace, side, subject));
 }
 
 /// A number, with `data-*` attributes for its metric and its time window.
@@ -177,7 +179,7 @@ fn strip(strip: Strip, kind: Kind, axis: Window, handle: &Handle) -> Html {
             return explain(handle, why);
         }
         let point = marks.point_at(kind, axis, x, y);
-        handle.act(move |lab, _| lab.follow_request(Choice::Nearest(point)));
+        handle.act(move |lab, _| lab.follow_nearest(&point));
     });
     html! {
         <svg class={classes!("meter-strip", (rows > 4).then_some("dense"))} aria-hidden="true">
@@ -189,7 +191,7 @@ fn strip(strip: Strip, kind: Kind, axis: Window, handle: &Handle) -> Html {
             }) }
             { for strip.labels.iter().enumerate().map(label) }
             if rows > NAMED_ROWS { <text class="label others" x="100%" dx="0.4em" y="50%">{ texts::more_rows(rows - 2) }</text> }
-            if strip.has_marks() || handle.read().workspace.can_follow_requests() { <rect class="marks" width="100%" height="100%" {onclick} /> }
+            if strip.has_marks() || handle.read().workspace.can_show(views::Kind::Request) { <rect class="marks" width="100%" height="100%" {onclick} /> }
         </svg>
     }
 }

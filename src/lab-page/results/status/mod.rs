@@ -3,7 +3,6 @@
 pub(crate) mod texts;
 
 use gloo::timers::callback::Timeout;
-use netsplit_lab::explain::stepper::Start;
 use netsplit_lab::explain::story::Story;
 use netsplit_lab::explain::why::lost_writes;
 use netsplit_lab::results::status::repairs::{self, Repair};
@@ -11,21 +10,22 @@ use netsplit_lab::results::status::speech::Speech;
 use netsplit_lab::results::status::{self, Status, Tone};
 use netsplit_lab::state::page::emphasis::{Piece, Screens, pieces, plain, split_at_names};
 use netsplit_lab::state::run::causes::Subject;
+use netsplit_lab::state::views::Start;
 use netsplit_scenario::model::names::Names;
 use netsplit_sim::action::Action;
 
-use crate::state::widgets::lazy::SHARDING;
 use crate::state::widgets::prelude::*;
 
 /// How long a button keeps its place after a click, so that a second click can't hit its neighbour.
 const HOLD_MS: u32 = 1_000;
 
 /// The buttons that end faults.
+#[derive(Default)]
 pub(crate) struct Repairs {
-    pub(crate) buttons: Html,
+    pub(crate) others: Vec<Html>,
+    pub(crate) heal: Option<Html>,
     /// For clicks on the row that has them.
     pub(crate) hold: Callback<MouseEvent>,
-    pub(crate) count: usize,
 }
 
 #[hook]
@@ -45,16 +45,11 @@ pub(crate) fn use_repairs(handle: &Handle) -> Repairs {
         })
     };
     let (has_heal, others) = (can_heal || held.0, if others.is_empty() { held.1.clone() } else { others });
-    let heal = handle.press(|lab, side| _ = lab.workspace.act(side, Action::HealAll));
-    let buttons = html! {
-        <>
-            <>{ for others.iter().cloned() }</>
-            if has_heal {
-                <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} disabled={!can_heal} onclick={heal}>{ texts::HEAL }</button>
-            }
-        </>
-    };
-    Repairs { buttons, hold, count: others.len() + usize::from(has_heal) }
+    let onclick = handle.press(|lab, side| _ = lab.workspace.act(side, Action::HealAll));
+    let heal = has_heal.then(|| html! {
+        <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} disabled={!can_heal} {onclick}>{ texts::HEAL }</button>
+    });
+    Repairs { others, heal, hold }
 }
 
 /// Returns a function that draws the live region for the status in words.
@@ -70,25 +65,9 @@ pub(crate) fn use_speech() -> impl FnOnce(&Lab, String) -> Html {
     }
 }
 
-/// The fix for a watched key with its price, and the button that follows a request through shards.
-pub(crate) fn offers(lab: &Lab, handle: &Handle) -> Html {
-    let code = SHARDING.get().filter(|_| lab.shown_run().shows_shards() && !lab.workspace.is_watching());
-    html! {
-        <>
-            if let Some(price) = lab.explain.watch.price(&lab.workspace) { <p class="watch-price">{ marked(&price, lab.shown_run().session.names()) }</p> }
-            if let Some(label) = lab.explain.watch.offer() {
-                <button type="button" class="pill main offer" data-control="watch-offer" onclick={handle.press(|lab, _| lab.explain.watch.accept_offer(&mut lab.workspace))}>{ label }</button>
-            }
-            { for code.map(|code| (code.status_button)(lab, handle)) }
-        </>
-    }
-}
-
-/// The fix for a watched key takes their place, because the row has no room for all.
 fn repair_buttons(lab: &Lab, handle: &Handle) -> Vec<Html> {
     let button = |(repair, control): (Repair, &'static str)| {
-        let (label, _) = repairs::offer(&lab.workspace, lab.shown_side(), repair)
-            .filter(|_| lab.explain.watch.offer().is_none())?;
+        let (label, _) = repairs::offer(&lab.workspace, lab.shown_side(), repair)?;
         let onclick =
             handle.to(To::Shown).press(move |lab, side| repairs::accept(&mut lab.workspace, side, repair));
         Some(
@@ -131,11 +110,11 @@ pub(crate) fn lost(lab: &mut Lab, side: Side) -> Option<String> {
 }
 
 pub(crate) fn why_or_skip(lab: &Lab, side: Side, why: Option<Subject>, handle: &Handle) -> Html {
-    let open = for_side(side, handle)
-        .press(move |lab, side| lab.explain.stepper.open_at(&mut lab.workspace, side, why, Start::First));
+    let open =
+        for_side(side, handle).press(move |lab, side| lab.workspace.open_steps(side, why, Start::First));
     let has_steps = side == Side::A && lab.explain.story.is_shown(&lab.workspace);
     html! {
-        if let Some(slowdown) = lab.explain.slowdown(&lab.workspace).filter(|_| side == Side::A) {
+        if let Some(slowdown) = lab.slowdown().filter(|_| side == Side::A) {
             <button type="button" class="pill main two-lines" data-control="skip" onclick={handle.press(|lab, _| lab.explain.skip(&mut lab.workspace))}>
                 { texts::SKIP }{ " " }<small>{ slowdown }</small>
             </button>

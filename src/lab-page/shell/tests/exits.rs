@@ -1,7 +1,7 @@
 //! Every mode of the lab has a way out that is labelled in words.
 
 use netsplit_lab::compare::side_by_side;
-use netsplit_lab::explain::follow::Choice;
+use netsplit_lab::state::views::Choice;
 use netsplit_lab::state::workspace::locks::Lock;
 
 use super::driver::Driver;
@@ -87,7 +87,7 @@ fn every_other_mode_has_a_labelled_way_out_in_its_own_bar() {
         (with_slide_draft, "present", "draft-cancel", "Cancel"),
         (comparing, "compare-bar", "keep-a", "End, keep A"),
         (locked, "locked", "unlock", "Open an unlocked copy"),
-        (following, "follow", "follow-done", "Done"),
+        (following, "column", "follow-done", "Done"),
     ];
     for (open, part, control, words) in modes {
         assert_eq!(label(&picture(open(), part).1, control), Some(words));

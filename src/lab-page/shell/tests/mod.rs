@@ -152,14 +152,12 @@ const PARTS: &[(&str, Draw)] = &[
     ("caption", |handle| html! { <Caption handle={handle.clone()} /> }),
     ("status", |handle| html! { <super::column::ResultColumn handle={handle.to(To::A)} /> }),
     ("script-error", crate::inspect::script::error::cards),
-    ("why", |handle| crate::explain::stepper::frame(&handle.read(), &handle.to(To::A))),
+    ("column", |handle| super::views::column(&handle.to(To::A))),
     ("controls", |handle| html! { <super::control_row::ControlRow handle={handle.to(To::A)} /> }),
     ("meters", |handle| {
         let view = handle.write().meters_view();
         crate::results::meters::list::draw(view, crate::results::meters::list::Open::All, &handle.to(To::A))
     }),
-    ("follow", crate::explain::follow::caption_frame),
-    ("waterfall", crate::explain::follow::waterfall_frame),
     (
         "bar",
         |handle| html! { <TimeBar handle={handle.clone()} moving={crate::state::playback::time_bar::Moving::default()} /> },
@@ -175,7 +173,11 @@ const PARTS: &[(&str, Draw)] = &[
     ("stage", |handle| {
         let mut host = MapHost::of_a(handle);
         host.renew();
-        host.view(handle, None)
+        host.view(
+            handle,
+            None,
+            super::views::part(handle, handle.read().workspace.front(), |code| code.on_map),
+        )
     }),
     ("assignment-card", |handle| crate::teach::assignments::student::card(&handle.read(), handle)),
     ("band", crate::design::sharding::band::band),

@@ -11,6 +11,7 @@ use super::{marks, texts};
 use crate::state::widgets::icons::{Icon, button, icon};
 use crate::state::widgets::prelude::*;
 use crate::state::widgets::select::options;
+use netsplit_lab::state::page::host::Host;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct BarProps {
@@ -117,7 +118,7 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
                     title={if playing { texts::PAUSE_WITH_KEY } else { texts::PLAY_WITH_KEY }}
                     onclick={handle.press(|lab, _| lab.workspace.clock.toggle_play())}>
                     { icon(if playing { Icon::PAUSE } else { Icon::PLAY }) }
-                    if lab.page().route.is_embed() { <span>{ if playing { texts::PAUSE } else { texts::PLAY } }</span> }
+                    if matches!(lab.page().hosting.host, Host::Embed) { <span>{ if playing { texts::PAUSE } else { texts::PLAY } }</span> }
                 </button>
                 if !few {
                     { button(Icon::STEP, texts::STEP_FORWARD, "step", false, handle.press(|lab, _| playback::step(&mut lab.workspace))) }

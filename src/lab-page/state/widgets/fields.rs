@@ -83,3 +83,8 @@ pub(crate) fn name_field(
             spellcheck="false" value={name.to_owned()} {onchange} />
     })
 }
+
+/// A listener that passes on the value of the event's field.
+pub(crate) fn entered<E: AsRef<Event> + 'static>(callback: &Callback<String>) -> Callback<E> {
+    callback.reform(|event: E| crate::state::browser::platform::value(event.as_ref()))
+}

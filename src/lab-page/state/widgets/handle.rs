@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use netsplit_lab::Lab;
 use netsplit_lab::shell::To;
-use netsplit_lab::state::page::downloads::Needs;
+use netsplit_lab::state::downloads::Needs;
 use netsplit_lab::state::run::side::Side;
 use yew::{Callback, Event, KeyboardEvent, Properties};
 

@@ -1,8 +1,8 @@
 //! The only way into this folder's views. Few visitors open an assignment, and its views bring along the puzzles, the exercises
 //! and the readers of submissions. So the deployed site has them in a [module](crate::shell::modules) that is never prefetched.
 
+use netsplit_lab::state::downloads::Needs;
 use netsplit_lab::state::on_demand::OnDemand;
-use netsplit_lab::state::page::downloads::Needs;
 
 use super::{cluster_choice, files, grading, setting, student, task_page, texts};
 use crate::state::widgets::buttons::press;

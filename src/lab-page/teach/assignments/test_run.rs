@@ -28,7 +28,7 @@ pub(super) fn card(lab: &Lab, test: &ShownTest, handle: &Handle) -> Html {
             } }</b>{ " " }{ test.cause.clone() }</p>
             <p class="exports">
                 <button type="button" class="primary" data-control="back-to-design" onclick={handle.press(|lab, _| lab.return_to_design())}>{ texts::BACK_TO_DESIGN }</button>
-                if test.has_ended && test.victim.is_some() && !lab.explain.follow.is_open() {
+                if test.has_ended && test.victim.is_some() && lab.workspace.views.explanation().is_none() {
                     { link("follow-victim", texts::FOLLOW_VICTIM, handle.press(|lab, _| lab.follow_victim())) }
                 }
             </p>

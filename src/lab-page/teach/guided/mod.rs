@@ -32,7 +32,7 @@ pub(crate) fn Strip(HandleProps { handle }: &HandleProps) -> Html {
     };
     let (step, state) = step(&dialogue);
     // A scene's page has the takeaway and the way to the next scene on its end card.
-    let is_part = lab.page().is_part;
+    let is_part = lab.page().hosting.is_part;
     let is_in_column = |one: &Button| one.press == Press::Go && column::offer(&dialogue).is_some();
     let buttons = dialogue
         .buttons(Vec::new())

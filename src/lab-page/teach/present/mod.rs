@@ -63,9 +63,9 @@ pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<f
                     lab.teach.present.start_list(&mut lab.workspace, &mut lab.teach.guided);
                 });
             }),
+            "Escape" if presents => Some(|lab, _| lab.escape()),
             // The menu closes first.
             "Escape" if lab.maps[Side::A].menu().is_some() => None,
-            "Escape" if presents => Some(|lab, _| lab.teach.present.leave(&mut lab.workspace)),
             // The lab needs Escape for its own menus, and the changes aren't saved yet.
             "Escape" if lab.teach.present.draft().is_some() => None,
             "Escape" if lab.teach.share.card().is_none() => {

@@ -144,7 +144,7 @@ fn embed(lab: &Lab, card: &Card, snippet: &str, handle: &Handle) -> Html {
             <select data-control="embed-host" aria-label={texts::EMBED_HOST} onchange={choose.reform(|event: Event| platform::value(&event))}>
                 { options(Host::ALL.map(|host| (host.name(), host.name())), host.name()) }
             </select>
-            if !lab.page().route.is_chapter() {
+            if lab.page().hosting.scene().is_none() {
                 { view("embed-clients", texts::EMBED_CLIENTS, Embedded::Meters) }
                 { view("embed-diagram", texts::EMBED_DIAGRAM, Embedded::Diagram) }
             }
@@ -279,7 +279,7 @@ pub(crate) fn drops(handle: &Handle) -> impl Iterator<Item = EventListener> {
             }
             let has_assignment = handle.read().assignment().is_some();
             let data =
-                event.data_transfer().filter(|_| has_assignment || handle.read().page().route.is_lab());
+                event.data_transfer().filter(|_| has_assignment || handle.read().page().allowed().panels);
             let files = data.filter(|data| data.types().includes(&"Files".into(), 0));
             let is_over = name == "dragover" && files.is_some();
             if let Some(root) = document().document_element() {

@@ -41,7 +41,7 @@ impl FaultSearch {
         if is_new {
             // Locks may forbid the edit, and a comparison has two runs. Then the failure opens as a run of its own.
             let can_edit =
-                run.locks().is_empty() && !workspace.runs.is_comparing() && workspace.page.route.is_lab();
+                run.locks().is_empty() && !workspace.runs.is_comparing() && workspace.page.allowed().panels;
             let came_from = can_edit.then(|| run.session.seek_target());
             if can_edit {
                 workspace.archive_run();

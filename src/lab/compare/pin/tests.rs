@@ -18,6 +18,7 @@ use netsplit_test_seeds::scaled;
 
 use super::*;
 use crate::Lab;
+use crate::compare::trade::can_compare;
 use crate::compare::trade::tests::{first_screen, offered, row, try_remedies};
 use crate::design::load::capacity;
 use crate::design::setup::controls::Entry;
@@ -26,9 +27,10 @@ use crate::design::setup::protocol;
 use crate::design::setup::settings::{self, Settings};
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{BASE, packed_scenes, page, play_on, settle};
+use crate::state::downloads::Needs;
 use crate::state::examples;
-use crate::state::page::downloads::Needs;
 use crate::state::page::panels::Panel;
+use crate::state::views::Kind;
 use crate::teach::share::embed::whole_page;
 
 pub(super) fn pin(lab: &mut Lab, name: &str) {
@@ -40,11 +42,11 @@ pub(super) fn pin(lab: &mut Lab, name: &str) {
 }
 
 fn pinned(lab: &Lab) -> Option<String> {
-    lab.compare.pin.slider(&lab.workspace).and(lab.compare.pin.name.clone())
+    lab.compare.pin.slider(&lab.workspace).and(lab.workspace.views.pin()).map(|pin| pin.name.clone())
 }
 
 fn values(lab: &Lab) -> Vec<f64> {
-    lab.compare.pin.stops(lab.run(Side::A)).expect("a setting is pinned").1
+    shown_stops(&lab.workspace).expect("a setting is pinned").1
 }
 
 fn release_at(lab: &mut Lab, value: f64) {
@@ -72,7 +74,7 @@ fn paused(scenario: &Scenario) -> Lab {
 }
 
 fn headings(lab: &Lab) -> [String; 2] {
-    let table = lab.compare.trade.table(lab.run(Side::A)).expect("the table is open");
+    let table = lab.table().expect("the table is open");
     table.designs.map(|heading| heading.replace('\u{a0}', " "))
 }
 
@@ -86,12 +88,18 @@ pub(super) fn open(hash: &str) -> Lab {
     lab
 }
 
+/// Pins a setting, and switches from its trend to the table, or to the meters until there is one.
+fn pin_with_table(lab: &mut Lab, name: &str) {
+    pin(lab, name);
+    lab.apply(|lab| lab.workspace.close_view(Kind::Trend));
+    try_remedies(lab);
+}
+
 /// The table compares no cache with one of 1 s, which was set in Settings and then pinned.
 fn with_cache() -> Lab {
     let mut lab = first_screen(3_000);
     lab.enter("cache_ms", &Entry::Number(1_000.0), true);
-    try_remedies(&mut lab);
-    pin(&mut lab, "cache_ms");
+    pin_with_table(&mut lab, "cache_ms");
     lab
 }
 
@@ -116,7 +124,7 @@ fn a_recipient_finds_the_longest_lifetime_that_keeps_nine_reads_in_ten_fresh() {
         let clients = &lab.run(Side::A).session.scenario().clients;
         assert!(clients.iter().all(|client| client.cache.as_ms() == ms));
         assert_eq!(headings(&lab)[0], "No cache");
-        let table = lab.compare.trade.table(lab.run(Side::A)).expect("it is open");
+        let table = lab.table().expect("it is open");
         table.rows.into_iter().find(|row| row.id == "stale").expect("it is shown").cells[1].note.clone()
     });
     let percent = |note: &String| note.split(['(', '%']).nth(1).and_then(|share| share.parse::<f64>().ok());
@@ -133,10 +141,9 @@ fn a_protocols_setting_changes_from_the_start_and_replaces_its_steps() {
         play_on(&mut lab, 1_000);
         lab.enter(name, &Entry::Number(1.0), true);
     }
-    try_remedies(&mut lab);
-    pin(&mut lab, "r");
+    pin_with_table(&mut lab, "r");
     assert_eq!(values(&lab), [1.0, 2.0, 3.0]);
-    lab.apply(|lab| lab.compare.trade.close_table(&mut lab.workspace));
+    lab.apply(|lab| lab.workspace.close_view(Kind::Table));
     for r in [2.0, 3.0] {
         slide(&mut lab, r);
         assert_eq!(lab.run(Side::A).session.scenario().script.len(), 1, "only W is still a step");
@@ -274,7 +281,7 @@ fn every_slider_sets_its_own_value_as_settings_does() {
             continue;
         }
         pin(&mut with_slider, &name);
-        let (_, stops, own) = with_slider.compare.pin.stops(with_slider.run(Side::A)).expect(&name);
+        let (_, stops, own) = shown_stops(&with_slider.workspace).expect(&name);
         let value = stops[if own + 1 < stops.len() { own + 1 } else { own.saturating_sub(1) }];
         release_at(&mut with_slider, value);
         in_settings.enter(&name, &Entry::Number(value), true);
@@ -294,10 +301,10 @@ fn only_settings_of_the_design_can_be_pinned() {
         assert!(setting::find(lab.run(Side::A), name).is_none(), "{name}");
     }
     for (name, value) in [("nodes", 5.0), ("service_ms", 4.0), ("timeout_ms", 200.0), ("acks", 1.0)] {
-        pin(&mut lab, name);
+        pin_with_table(&mut lab, name);
         slide(&mut lab, value);
         let slider = lab.compare.pin.slider(&lab.workspace).expect("it stays");
-        assert!(slider.value == units::tick(value) && lab.compare.trade.has_table(), "{name}");
+        assert!(slider.value == units::tick(value) && lab.table().is_some(), "{name}");
     }
 }
 
@@ -319,11 +326,11 @@ fn a_link_that_pins_an_unknown_or_locked_setting_opens_with_a_notice() {
 }
 
 #[test]
-fn a_watched_key_hides_the_slider_and_a_comparison_removes_it() {
+fn a_watched_key_and_a_comparison_hide_the_slider() {
     let mut lab = with_cache();
     lab.apply(|lab| lab.workspace.watch(Key(0)));
     assert!(pinned(&lab).is_none());
-    lab.apply(|lab| lab.workspace.choose_key(None));
+    lab.apply(|lab| lab.workspace.close_view(Kind::Watch));
     assert!(pinned(&lab).is_some());
     lab.start_comparison();
     lab.tick(0.0, &mut || true);
@@ -340,9 +347,9 @@ fn a_pin_replaces_the_load_and_the_button_that_serves_more() {
     lab.apply(|lab| lab.design.load_controls.release(&mut lab.workspace, Side::A, "7"));
     play_on(&mut lab, 2_000);
     assert_eq!(offered(&mut lab), "Serve more");
-    pin(&mut lab, "workers");
-    assert!(offered(&mut lab).is_empty() && !crate::design::load::can_toggle(&lab.workspace, lab.has_pin()));
-    lab.apply(|lab| lab.compare.pin.unpin(&mut lab.workspace));
+    pin_with_table(&mut lab, "workers");
+    assert!(offered(&mut lab).is_empty() && !crate::design::load::can_toggle(&lab.workspace));
+    lab.apply(|lab| unpin(&mut lab.workspace));
     assert_eq!(offered(&mut lab), "Serve more");
 }
 
@@ -373,7 +380,7 @@ fn a_slide_has_the_slider_after_the_reveal_and_keeps_its_later_repair() {
     lab.act(Action::HealAll);
     lab.scrub(Time::ZERO);
     settle(&mut lab);
-    pin(&mut lab, "cache_ms");
+    pin_with_table(&mut lab, "cache_ms");
     let (address, steps) =
         (format!("{BASE}{}", hash(&lab)), lab.run(Side::A).session.scenario().script.len());
 
@@ -416,17 +423,10 @@ fn every_slider_scene_opens_a_verified_run_with_its_setting() {
             );
             assert!(view != "?load" || lab.workspace.shows_load(), "{slug}");
             if pinned(&lab).is_some() && !views.contains(&(slug.clone(), view.clone())) {
-                let (_, stops, own) = lab.compare.pin.stops(lab.run(Side::A)).expect(&slug);
+                let (_, stops, own) = shown_stops(&lab.workspace).expect(&slug);
                 slide(&mut lab, stops[if own == 0 { 1 } else { own - 1 }]);
-                // Clients that have finished leave no requests to compare.
-                let clients = &lab.run(Side::A).session.scenario().clients;
-                let has_finished = clients.iter().all(|client| client.operations.is_some());
-                assert!(
-                    lab.compare.trade.has_table() || has_finished,
-                    "{slug}: {:?}",
-                    lab.workspace.out.notices()
-                );
-                assert_ne!(lab.compare.pin.stops(lab.run(Side::A)).expect(&slug).2, own, "{slug}");
+                assert!(lab.workspace.views.has(Kind::Table), "{slug}: {:?}", lab.workspace.out.notices());
+                assert_ne!(shown_stops(&lab.workspace).expect(&slug).2, own, "{slug}");
                 views.push((slug.clone(), view));
             }
             let buttons = player.buttons();

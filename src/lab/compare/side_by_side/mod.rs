@@ -24,7 +24,7 @@ pub use titles::Titles;
 /// Starts a comparison in which run B is a copy of run A.
 pub fn start(workspace: &mut Workspace) {
     // A guided scene shows one thing at a time.
-    if workspace.runs.is_comparing() || !workspace.page.route.is_lab() {
+    if workspace.runs.is_comparing() || !workspace.page.allowed().panels {
         return;
     }
     if let Some(b) = workspace.build(workspace.runs[Side::A].session.scenario().clone()) {

@@ -32,7 +32,7 @@ impl Titles {
     fn without_flaws(&mut self, workspace: &Workspace, runs: [&Run; 2]) -> [String; 2] {
         // In a presentation, runs that have their own titles use those.
         let [a, b] = runs.map(|run| &run.session.scenario().title);
-        if workspace.page.restrictions.is_presenting && a != b && !a.is_empty() && !b.is_empty() {
+        if workspace.page.hosting.slide.is_some() && a != b && !a.is_empty() && !b.is_empty() {
             return [format!("A: {a}"), format!("B: {b}")];
         }
         let key = Some(runs.map(|run| (run.session.changes().revision(), run.session.parameters(NodeId(0)))));

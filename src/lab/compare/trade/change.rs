@@ -1,15 +1,18 @@
-//! Opens the table when the user changes the design in the sentence, in Settings or with the pinned slider. Unlike the rest of this folder, this code is in
-//! the first download, so it only notes the previous design.
+//! Opens the table when the user changes the design in the sentence, in Settings or with the pinned slider, and closes it after
+//! other edits. Unlike the rest of this folder, this code is in the first download, so it only notes the previous design.
+
+use std::rc::Rc;
 
 use netsplit_experiments::trial::Period;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::time::Time;
 
-use super::designs::{Designs, have_same_conditions};
-use super::{Trade, applies, period};
+use super::designs::{after_edit, have_same_conditions};
+use super::{Trade, period};
 use crate::design::setup::headline::Phrase;
 use crate::state::run::side::Side;
+use crate::state::views::{Designs, Kind, View};
 use crate::state::workspace::Workspace;
 use crate::state::workspace::trials::link_of;
 
@@ -31,16 +34,33 @@ pub(crate) struct Before {
     period: Option<Period>,
     changed: Time,
     source: Source,
+    /// The left column of the open table, if that stays.
+    kept: Option<Scenario>,
     /// Whether the action may add keys that the user didn't ask for. Both columns then get them.
     has_side_effects: bool,
 }
 
+/// Whether a change of design opens the table.
 pub(crate) fn can_compare(workspace: &Workspace) -> bool {
     let run = &workspace.runs[Side::A];
-    applies(workspace)
+    workspace.can_show(Kind::Table)
+        && workspace.top().traits().has_slider
         && workspace.page.assignment().is_none()
         && !run.is_locked(Lock::Time)
         && !run.has_shops()
+}
+
+/// Extends the table over a repair, and closes it after any other edit, even while it is covered.
+pub(crate) fn follow_edit(workspace: &mut Workspace) {
+    let run = &workspace.runs[Side::A];
+    let Some(designs) = workspace.views.designs().filter(|one| one.current != Designs::current_of(run))
+    else {
+        return;
+    };
+    match after_edit(designs, run) {
+        Some(designs) => workspace.views.update(View::Table(Rc::new(designs))),
+        None => workspace.close_view(Kind::Table),
+    }
 }
 
 pub(super) fn copy_added_keys(from: &Scenario, to: &mut Scenario) {
@@ -55,14 +75,15 @@ impl Trade {
     /// that design differs only in the pinned setting.
     pub(crate) fn continue_with_pin(
         &mut self,
+        workspace: &Workspace,
         with_new_value: &dyn Fn(&Scenario) -> Scenario,
         new: &Scenario,
     ) {
         // A link's previous design has no title or bookmarks, and links leave those out.
-        if let Some(designs) = &mut self.designs
+        if let Some(designs) = workspace.views.designs()
             && link_of(with_new_value(&designs.previous)) == link_of(new.clone())
         {
-            designs.source = Source::Pin;
+            self.source = Some((Source::Pin, workspace.runs[Side::A].session.changes().revision()));
         }
     }
 
@@ -78,8 +99,9 @@ impl Trade {
         }
         let run = &mut workspace.runs[Side::A];
         let revision = run.session.changes().revision();
+        let designs = workspace.views.designs().cloned();
         // The table's own replay may not have reached the faults yet.
-        let (period, changed) = match self.designs_at(revision) {
+        let (period, changed) = match &designs {
             Some(designs) => (Some(designs.period), designs.changed),
             None => {
                 if run.session.is_replaying() && !run.session.scenario().script.is_empty() {
@@ -91,12 +113,14 @@ impl Trade {
             }
         };
         let scenario = workspace.runs[Side::A].session.scenario().clone();
-        Some(Before { scenario, revision, period, changed, source, has_side_effects })
+        let kept = designs.filter(|_| self.source == Some((source, revision)) && source != Source::Other);
+        let kept = kept.map(|designs| designs.anchor.as_ref().unwrap_or(&designs.previous).clone());
+        Some(Before { scenario, revision, period, changed, source, kept, has_side_effects })
     }
 
     /// Call it after the action. Returns the table's period, if the design has changed and nothing else has.
-    pub(crate) fn after_change(&mut self, workspace: &Workspace, before: Before) -> Option<Period> {
-        let Before { scenario: mut latest, revision, source, .. } = before;
+    pub(crate) fn after_change(&mut self, workspace: &mut Workspace, before: Before) -> Option<Period> {
+        let Before { scenario: mut latest, revision, source, mut kept, .. } = before;
         let run = &workspace.runs[Side::A];
         let current = run.session.scenario();
         if run.session.changes().revision() == revision || !can_compare(workspace) {
@@ -110,9 +134,6 @@ impl Trade {
             true => (period::after_change(run)?, period::changed(run)),
             false => (before.period?, before.changed),
         };
-        let kept =
-            self.designs_at(revision).filter(|designs| designs.source == source && source != Source::Other);
-        let mut kept = kept.map(|designs| designs.anchor().clone());
         if before.has_side_effects {
             kept.iter_mut().chain([&mut latest]).for_each(|design| copy_added_keys(current, design));
         }
@@ -120,12 +141,12 @@ impl Trade {
             return None;
         }
         let mut designs = Designs::new(run, latest, period, changed);
-        designs.source = source;
+        designs.is_from_sentence = matches!(source, Source::Phrase(_));
         if let Some(kept) = kept.filter(|kept| have_same_conditions(kept, current)) {
             designs.latest = Some(std::mem::replace(&mut designs.previous, kept));
         }
-        self.forget_run(run.session.changes().revision());
-        self.designs = Some(designs);
+        self.source = Some((source, run.session.changes().revision()));
+        workspace.open_table(designs);
         Some(period)
     }
 }

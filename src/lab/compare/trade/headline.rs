@@ -3,7 +3,8 @@
 use super::difference::{Effect, Measure, Pair, tenths};
 use super::drag::Drag;
 use super::headings::capitalized;
-use super::offer::{self, Goal};
+use super::offer::{self, gain_for};
+use super::two_designs::Shown;
 use super::{Trade, texts};
 use crate::map::Map;
 use crate::results::status::damage::other_losses;
@@ -14,35 +15,47 @@ use crate::state::run::Run;
 use crate::state::run::account::Consequence;
 use crate::state::run::causes::Subject;
 use crate::state::run::side::Side;
+use crate::state::views::{Designs, Goal};
 use crate::state::worker::tried::StaleCause;
 use crate::state::workspace::Workspace;
 
-impl Trade {
-    /// `live` is the headline of the run by itself. A problem that it names always stays.
-    pub(crate) fn headline(&self, workspace: &Workspace, map: Map<'_>, live: Headline) -> Headline {
-        let run = &workspace.runs[Side::A];
-        let (now, is_problem) = (run.session.now(), is_problem(run, &live.status));
-        // An assignment's headline is about its goals.
-        let is_free = workspace.page.assignment().is_none();
-        match (self.designs_at(run.session.changes().revision()), &self.shown) {
-            (Some(designs), _) if now < designs.changed => live,
-            (Some(designs), Some(shown)) if designs.is_measured => {
-                let pair = Pair::of(&shown.outcomes);
-                if is_free && !pair.after.is_counting(now) {
-                    return verdict(run, pair, designs.goal, live.status);
-                }
-                let removed = pair.all(Effect::Gain).into_iter().find_map(|gain| good_news(run, pair, gain));
-                Headline { gain: removed.map_or(live.gain, str::to_owned), ..live }
-            }
-            (Some(_), _) if is_free && !is_problem && !run.account.has_had_faults() => {
-                Headline::from(Status { why: live.status.why, ..Status::new(Tone::Plain, texts::COMPARING) })
-            }
-            (None, _) if !is_problem && map.drag().is_none() && map.recent_drag().is_some() => {
-                let status = self.drag.as_ref().and_then(|drag| after_drag(map, drag, &live.status));
-                status.map_or(live, Headline::from)
-            }
-            _ => live,
+/// `live` is the headline of the run by itself. A problem that it names always stays.
+pub(super) fn of_table(
+    workspace: &Workspace,
+    designs: &Designs,
+    measured: Option<&Shown>,
+    live: Headline,
+) -> Headline {
+    let run = &workspace.runs[Side::A];
+    // An assignment's headline is about its goals.
+    let (now, is_free) = (run.session.now(), workspace.page.assignment().is_none());
+    match measured.map(|shown| Pair::of(&shown.outcomes)) {
+        _ if now < designs.changed => live,
+        Some(pair) if is_free && !pair.after.is_counting(now) => {
+            verdict(run, pair, designs.goal, live.status)
         }
+        Some(pair) => {
+            let removed = pair.all(Effect::Gain).into_iter().find_map(|gain| good_news(run, pair, gain));
+            Headline { gain: removed.map_or(live.gain, str::to_owned), ..live }
+        }
+        None if is_free && !is_problem(run, &live.status) && !run.account.has_had_faults() => {
+            Headline::from(Status { why: live.status.why, ..Status::new(Tone::Plain, texts::COMPARING) })
+        }
+        None => live,
+    }
+}
+
+impl Trade {
+    /// Says what a recent drag has changed, unless the run's own headline names a problem.
+    pub(crate) fn explain_drag(&self, map: Map<'_>, live: Headline) -> Headline {
+        let is_current = self.revision == Some(map.run.session.changes().revision());
+        let drag = self.drag.as_ref().filter(|_| {
+            is_current
+                && !is_problem(map.run, &live.status)
+                && map.drag().is_none()
+                && map.recent_drag().is_some()
+        });
+        drag.and_then(|drag| after_drag(map, drag, &live.status)).map_or(live, Headline::from)
     }
 }
 
@@ -91,7 +104,7 @@ fn good_news(run: &Run, pair: Pair<'_>, gain: Measure) -> Option<&'static str> {
 
 fn verdict(run: &Run, pair: Pair<'_>, goal: Option<Goal>, live: Status) -> Headline {
     let (gains, prices) = (pair.all(Effect::Gain), pair.all(Effect::Price));
-    let gain = goal.and_then(|goal| goal.gain(pair)).or(gains.first().copied());
+    let gain = goal.and_then(|goal| gain_for(goal, pair)).or(gains.first().copied());
     let words = gain
         .map(|gain| good_news(run, pair, gain).map_or_else(|| sentence(&pair.clause(gain)), str::to_owned));
     let price = prices.first().copied();

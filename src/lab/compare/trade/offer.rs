@@ -17,6 +17,7 @@ use crate::state::run::Run;
 use crate::state::run::account::Consequence;
 use crate::state::run::causes::faults::Faults;
 use crate::state::run::side::Side;
+use crate::state::views::Goal;
 use crate::state::worker::tried::Tried;
 use crate::state::workspace::Workspace;
 use crate::units;
@@ -50,86 +51,72 @@ impl Offer {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Goal {
-    Durability,
-    Availability,
-    Freshness,
-    Speed,
-    Throughput,
+/// For the worst consequence on the screen, and then for the next one.
+pub(super) fn goals_of(run: &Run) -> Vec<Goal> {
+    let goal = |consequence| match consequence {
+        Consequence::Violation => run.account.damage.forged.map(|_| Goal::Freshness),
+        Consequence::Loss | Consequence::Overwrite => Some(Goal::Durability),
+        Consequence::Unserved => Some(Goal::Availability),
+        Consequence::Stale => Some(Goal::Freshness),
+        Consequence::Pause | Consequence::Calm => None,
+    };
+    if run.has_overloaded_node() && !has_fault(run) {
+        return vec![Goal::Throughput];
+    }
+    // The headline names an outage before any request is overdue.
+    let is_outage = run.frame.leaderless.is_some() && run.incident().start().is_some();
+    let present = if is_outage { Consequence::Unserved } else { run.account.present() };
+    [run.account.worst().min(present), present].into_iter().filter_map(goal).collect()
 }
 
-impl Goal {
-    /// For the worst consequence on the screen, and then for the next one.
-    pub(super) fn of(run: &Run) -> Vec<Self> {
-        let goal = |consequence| match consequence {
-            Consequence::Violation => run.account.damage.forged.map(|_| Self::Freshness),
-            Consequence::Loss | Consequence::Overwrite => Some(Self::Durability),
-            Consequence::Unserved => Some(Self::Availability),
-            Consequence::Stale => Some(Self::Freshness),
-            Consequence::Pause | Consequence::Calm => None,
-        };
-        if run.has_overloaded_node() && !has_fault(run) {
-            return vec![Self::Throughput];
-        }
-        // The headline names an outage before any request is overdue.
-        let is_outage = run.frame.leaderless.is_some() && run.incident().start().is_some();
-        let present = if is_outage { Consequence::Unserved } else { run.account.present() };
-        [run.account.worst().min(present), present].into_iter().filter_map(goal).collect()
+fn label_for(goal: Goal) -> &'static str {
+    match goal {
+        Goal::Durability => texts::KEEP_WRITES,
+        Goal::Availability => texts::KEEP_SERVING,
+        Goal::Freshness => texts::KEEP_READS_FRESH,
+        Goal::Speed => texts::RESPOND_FASTER,
+        Goal::Throughput => texts::SERVE_MORE,
     }
+}
 
-    fn label(self) -> &'static str {
-        match self {
-            Self::Durability => texts::KEEP_WRITES,
-            Self::Availability => texts::KEEP_SERVING,
-            Self::Freshness => texts::KEEP_READS_FRESH,
-            Self::Speed => texts::RESPOND_FASTER,
-            Self::Throughput => texts::SERVE_MORE,
+/// The row of the table that shows the goal as a real gain.
+pub(super) fn gain_for(goal: Goal, pair: Pair<'_>) -> Option<Measure> {
+    let rows = match goal {
+        Goal::Durability => &[Measure::Lost][..],
+        Goal::Availability => &[Measure::Failed, Measure::Throughput],
+        Goal::Freshness => &[Measure::Stale],
+        Goal::Speed => &[Measure::WriteTime, Measure::ReadTime],
+        Goal::Throughput => &[Measure::Throughput],
+    };
+    pair.all(Effect::Gain).into_iter().find(|gain| rows.contains(gain))
+}
+
+/// A count of zero may be luck, so it needs the design's guarantee too. Some requests may fail before everyone is served,
+/// because clients first wait for their timeout.
+fn is_met(goal: Goal, remedy: &Remedy, pair: Pair<'_>, has_fault: bool) -> bool {
+    let Pair { before, after } = pair;
+    let (old, new) = (before.totals(), after.totals());
+    let is_unserved = |outcome: &Tried, client: &ClientId| outcome.screen.clients[client.index()].is_unserved;
+    match (goal, remedy) {
+        (_, Remedy::NoPreVote(_)) => false,
+        (_, Remedy::Mode(_)) if after.screen.is_overkill => false,
+        // Only a fault forces a choice between availability and the other goals. Otherwise the button would alternate.
+        _ if gain_for(goal, pair).is_none() || new.failed > old.failed && !has_fault => false,
+        (Goal::Availability, Remedy::ClientFailover(clients)) => {
+            clients.iter().any(|one| is_unserved(before, one))
+                && !clients.iter().any(|one| is_unserved(after, one))
         }
-    }
-
-    /// The row of the table that shows the goal as a real gain.
-    pub(super) fn gain(self, pair: Pair<'_>) -> Option<Measure> {
-        let rows = match self {
-            Self::Durability => &[Measure::Lost][..],
-            Self::Availability => &[Measure::Failed, Measure::Throughput],
-            Self::Freshness => &[Measure::Stale],
-            Self::Speed => &[Measure::WriteTime, Measure::ReadTime],
-            Self::Throughput => &[Measure::Throughput],
-        };
-        pair.all(Effect::Gain).into_iter().find(|gain| rows.contains(gain))
-    }
-
-    /// A count of zero may be luck, so it needs the design's guarantee too. Some requests may fail before everyone is served,
-    /// because clients first wait for their timeout.
-    fn is_met(self, remedy: &Remedy, pair: Pair<'_>, has_fault: bool) -> bool {
-        let Pair { before, after } = pair;
-        let (old, new) = (before.totals(), after.totals());
-        let is_unserved =
-            |outcome: &Tried, client: &ClientId| outcome.screen.clients[client.index()].is_unserved;
-        match (self, remedy) {
-            (_, Remedy::NoPreVote(_)) => false,
-            (_, Remedy::Mode(_)) if after.screen.is_overkill => false,
-            // Only a fault forces a choice between availability and the other goals. Otherwise the button would alternate.
-            _ if self.gain(pair).is_none() || new.failed > old.failed && !has_fault => false,
-            (Self::Availability, Remedy::ClientFailover(clients)) => {
-                clients.iter().any(|one| is_unserved(before, one))
-                    && !clients.iter().any(|one| is_unserved(after, one))
-            }
-            (Self::Availability, _) => {
-                before.screen.unserved_clients() > 0 && after.screen.unserved_clients() == 0
-            }
-            (Self::Freshness, Remedy::Mode(_)) => new.stale == Some(0) && after.keeps_reads_fresh,
-            (Self::Durability, Remedy::Mode(_)) => {
-                old.lost() > old.raced && new.lost() == 0 && after.keeps_writes
-            }
-            // With a hot key, shards would only serve more of the other keys.
-            (Self::Throughput, Remedy::Scale { .. }) => {
-                before.screen.is_overloaded && !before.screen.has_hot_key
-            }
-            (Self::Speed, Remedy::Mode(_)) => total_ms(after) < total_ms(before),
-            _ => false,
+        (Goal::Availability, _) => {
+            before.screen.unserved_clients() > 0 && after.screen.unserved_clients() == 0
         }
+        (Goal::Freshness, Remedy::Mode(_)) => new.stale == Some(0) && after.keeps_reads_fresh,
+        (Goal::Durability, Remedy::Mode(_)) => {
+            old.lost() > old.raced && new.lost() == 0 && after.keeps_writes
+        }
+        // With a hot key, shards would only serve more of the other keys.
+        (Goal::Throughput, Remedy::Scale { .. }) => before.screen.is_overloaded && !before.screen.has_hot_key,
+        (Goal::Speed, Remedy::Mode(_)) => total_ms(after) < total_ms(before),
+        _ => false,
     }
 }
 
@@ -189,7 +176,7 @@ pub(super) fn choose(
     let has_fault = has_fault(run);
     let best = goals.iter().find_map(|goal| {
         let mut qualified = others.to_vec();
-        qualified.retain(|(remedy, after)| goal.is_met(remedy, Pair { before: current, after }, has_fault));
+        qualified.retain(|(remedy, after)| is_met(*goal, remedy, Pair { before: current, after }, has_fault));
         let best =
             if *goal == Goal::Throughput { serves_most(&qualified) } else { best(qualified, has_fault) };
         Some((Some(*goal), best?))
@@ -204,7 +191,7 @@ pub(super) fn choose(
         let is_masked = current.screen.worst.min(run.account.worst()) >= Consequence::Pause;
         return cut_off(run).filter(|_| is_masked && workspace.page.assignment().is_none());
     };
-    let label = goal.map_or(texts::REPLAY_WITHOUT_PRE_VOTE, Goal::label).to_owned();
+    let label = goal.map_or(texts::REPLAY_WITHOUT_PRE_VOTE, label_for).to_owned();
     let (control, label, action) = match remedy {
         Remedy::Mode(_) => ("trade", label, texts::replays_with(&outcome.design)),
         Remedy::ClientFailover(clients) => {
@@ -256,7 +243,7 @@ pub(super) fn gain_and_price(goal: Option<Goal>, pair: Pair<'_>) -> String {
     prices.truncate(measured.count().clamp(1, 2));
     let clause = |measure| pair.clause_with(measure, texts::INSTEAD_OF);
     let price = prices.into_iter().map(clause).reduce(texts::and);
-    let gain = goal.and_then(|goal| goal.gain(pair)).map(clause);
+    let gain = goal.and_then(|goal| gain_for(goal, pair)).map(clause);
     let period = describe(pair.after.period);
     match (gain, price) {
         (Some(gain), Some(price)) => texts::gain_but_price(period, gain, price),

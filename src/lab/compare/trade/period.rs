@@ -4,11 +4,12 @@
 use netsplit_experiments::trial::Period;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::metrics::meters::DEADLINE;
-use netsplit_scenario::model::Step;
+
 use netsplit_sim::time::{Span, Time};
 
 use crate::state::run::Run;
 use crate::state::run::changes::is_change;
+use crate::state::views::last_change;
 
 /// An incident's period lasts this long after its last change, or less in a fast-paced run.
 const AFTER_INCIDENT: Span = Span::from_s(5);
@@ -30,18 +31,16 @@ pub(crate) fn steady(run: &Run) -> Period {
     Period { from_ns: run.scaled(SETTLING).0, until_ns: run.scaled(SETTLING + STEADY).0 }
 }
 
-fn past_and_future(run: &Run) -> (&[Step], &[Step]) {
-    let script = &run.session.scenario().script;
-    script.split_at(script.partition_point(|step| step.at <= run.session.now()))
-}
-
 /// The time of the last change before the playhead.
 pub(super) fn changed(run: &Run) -> Time {
-    past_and_future(run).0.iter().rfind(|step| is_change(&step.action)).map_or(Time::ZERO, |step| step.at)
+    last_change(run.session.scenario(), run.session.now())
 }
 
 fn next_change(run: &Run) -> Time {
-    past_and_future(run).1.iter().find(|step| is_change(&step.action)).map_or(Time::MAX, |step| step.at)
+    let mut script = run.session.scenario().script.iter();
+    script
+        .find(|step| step.at > run.session.now() && is_change(&step.action))
+        .map_or(Time::MAX, |step| step.at)
 }
 
 /// A request that is sent by this time has its result before the next change.

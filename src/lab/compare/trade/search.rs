@@ -4,12 +4,13 @@ use netsplit_experiments::trial::Period;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::time::Time;
 
-use super::offer::{self, Goal, Offer};
+use super::offer::{self, Offer};
 use super::remedy::{self, Remedy};
 use super::{period, texts, trials};
 use crate::state::page::outbox::Tone;
 use crate::state::run::account::incident::ChangeKind;
 use crate::state::run::side::Side;
+use crate::state::views::Goal;
 use crate::state::worker::tried::Tried;
 use crate::state::workspace::Workspace;
 use crate::state::workspace::trials::link_of;
@@ -34,7 +35,7 @@ impl Situation {
         // The trials of a fault start before its consequences show.
         let tries_modes = last == Some(ChangeKind::Fault)
             || goals.contains(&Goal::Speed)
-            || !goals.is_empty() && (last.is_some() || !workspace.shows_load());
+            || !goals.is_empty() && (last.is_some() || !workspace.is_about_load());
         let [mut remedies, mut more_nodes] = [Vec::new(), Vec::new()];
         if goals.first() == Some(&Goal::Throughput) {
             [remedies, more_nodes] = remedy::scales(workspace);

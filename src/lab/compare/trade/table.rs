@@ -4,11 +4,13 @@ use netsplit_experiments::trial::{Latency, Period, Totals};
 use netsplit_sim::time::Time;
 
 use super::difference::{Effect, Measure, Pair, tenths};
-use super::{Trade, choice, offer, texts};
+use super::two_designs::{Shown, TwoDesigns};
+use super::{choice, offer, texts};
 use crate::results::meters::numbers::Tone;
-use crate::state::run::Run;
+use crate::state::run::side::Side;
 use crate::state::run::time_scale::milliseconds;
 use crate::state::worker::tried::Tried;
+use crate::state::workspace::Workspace;
 use crate::units;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -48,17 +50,10 @@ pub struct Table {
     pub choice: Option<&'static str>,
 }
 
-/// The measured contents of the table.
-pub(super) struct Shown {
-    /// Of the previous design and of the current one.
-    pub(super) outcomes: [Tried; 2],
-    pub(super) headings: [String; 2],
-}
-
-impl Trade {
-    pub fn table(&self, run: &Run) -> Option<Table> {
-        let (designs, Shown { outcomes, headings }) = self.designs.as_ref().zip(self.shown.as_ref())?;
-        let (pair, now) = (Pair::of(outcomes), run.session.now());
+impl TwoDesigns {
+    pub fn table(&self, workspace: &Workspace) -> Option<Table> {
+        let Shown { outcomes, headings, .. } = self.shown.as_ref()?;
+        let (pair, now) = (Pair::of(outcomes), workspace.runs[Side::A].session.now());
         let row = |measure| row(pair, measure, now);
         use Measure::*;
         // The other kind of request has its time in this row's notes.
@@ -71,7 +66,7 @@ impl Trade {
             designs: headings.clone(),
             rows: measures.into_iter().filter(|measure| pair.is_shown(*measure)).map(row).collect(),
             is_counting,
-            is_outdated: !designs.is_measured,
+            is_outdated: self.measured(workspace).is_none(),
             choice: choice::page(outcomes.each_ref().map(|outcome| outcome.design.as_str())),
         })
     }

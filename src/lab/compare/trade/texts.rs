@@ -123,7 +123,6 @@ texts! {
     MS_IF_SERVED = "\u{a0}ms if served";
 
     NO_WORKER = "The two designs couldn’t be compared, because the background job didn’t load. Check your connection, and change the design again.";
-    BAD_LINK = "The part of this link that names the previous design is damaged, so the table of both designs is missing. Ask for the link again.";
     CANT_TRY_SCALING = "Shards or more nodes couldn’t be tried, because a replay of this run needs over a million events. Reset the run, and raise the load earlier.";
     CANT_COMPARE = "One of the two designs couldn’t be replayed within a million events, so there is no table.";
 }

@@ -1,7 +1,7 @@
 //! “Run a year”: the design's availability beside that of the previous design, or of one node.
 //!
 //! [`netsplit_experiments::year`] has the method. A `design` collects its trials from the pool, the `offer` is the mode that stays up
-//! longer, and the [`view`] words it all. The first download only remembers that a year is open.
+//! longer, and the [`view`] words it all. A row of its preview is a number of failed nodes.
 
 mod design;
 mod offer;
@@ -11,44 +11,42 @@ mod texts;
 pub mod view;
 
 use netsplit_experiments::trial::{Measure, Plan};
-use netsplit_experiments::year::{healthy, single_node};
+use netsplit_experiments::year::{healthy, single_node, with_crashes};
 use netsplit_scenario::{Scenario, link};
 use netsplit_sim::time::Time;
 
 use super::source::Source;
 use super::trade::{self, headings};
+use crate::explain::work::{Frame, PreviewRun, Work};
+use crate::results::status::result::Headline;
 use crate::state::page::effect::Effect;
 use crate::state::page::outbox::Tone;
-use crate::state::page::suffix::{self, Suffix};
 use crate::state::run::Run;
+use crate::state::run::changes::is_change;
 use crate::state::run::side::Side;
+use crate::state::views::{Kind, UPTIMES, View, YearChoice};
 use crate::state::worker::tried::{Job, Requester, Tried};
-use crate::state::workspace::Workspace;
 use crate::state::workspace::trials::WORKERS_FOR_A_TABLE;
+use crate::state::workspace::{Event, Workspace};
 use design::Design;
 use offer::Candidate;
 
-/// The slider's stops: the percentage of the time that each node is up, and the fraction.
-pub const UPTIMES: [(&str, f64); 5] =
-    [("90", 0.9), ("95", 0.95), ("99", 0.99), ("99.9", 0.999), ("99.99", 0.9999)];
-
-#[derive(Default)]
 pub struct Year {
-    /// The link of the previous design. `None` while the left column is one node.
-    previous: Option<String>,
-    columns: Option<Box<Columns>>,
-    /// The number of failed nodes of the card that plays on the map.
-    watched: Option<usize>,
+    columns: Option<Columns>,
+    /// The run's design after its last edit, and the length of its script then.
+    seen: (Scenario, usize),
+    /// Whether an undo or a link has chosen the previous design since the columns were made.
+    is_restored: bool,
     /// Whether a worker has failed since the design last changed. No trial starts meanwhile.
     has_failed: bool,
-    /// Whether the year has paused the run.
-    has_paused: bool,
 }
 
 struct Columns {
     source: Source,
     /// The previous one, and the current one.
     designs: [Design; 2],
+    /// Otherwise the left column is one node.
+    has_previous: bool,
     headings: [String; 2],
     /// The trials of both designs without faults, which show the price. None if their loads differ.
     steady: Vec<Job>,
@@ -62,101 +60,146 @@ fn design_of(scenario: &Scenario, run: &Run) -> Scenario {
     healthy(scenario, run.session.seek_target())
 }
 
+fn seen(run: &Run) -> (Scenario, usize) {
+    (design_of(run.session.scenario(), run), run.session.scenario().script.len())
+}
+
+/// The fraction of the time that each node is up.
+fn uptime(workspace: &Workspace) -> f64 {
+    UPTIMES[workspace.views.year().map_or(0, |choice| choice.uptime)].1
+}
+
+fn choose(workspace: &mut Workspace, change: impl FnOnce(&mut YearChoice)) {
+    if let Some(mut choice) = workspace.views.year().cloned() {
+        change(&mut choice);
+        workspace.views.update(View::Year(choice));
+    }
+}
+
 /// Whether the page has the button that opens the year.
 pub fn can_open(workspace: &Workspace) -> bool {
-    workspace.page.has_tools() && workspace.allows_year() && !workspace.shows_year()
+    workspace.page.has_tools() && workspace.can_show(Kind::Year) && workspace.top() != Kind::Year
 }
 
 pub fn open(workspace: &mut Workspace) {
-    workspace.page.year = Some(0);
+    workspace.open_view(View::Year(workspace.views.year().cloned().unwrap_or_default()));
     workspace.out.push(Effect::Show("uptime"));
 }
 
 pub fn close(workspace: &mut Workspace) {
-    workspace.page.year = None;
+    workspace.close_view(Kind::Year);
     workspace.out.push(Effect::Show("year"));
 }
 
 /// Moves the slider. That needs no trial.
 pub fn choose_uptime(workspace: &mut Workspace, position: &str) {
-    let position = position.parse().ok().filter(|position| *position < UPTIMES.len());
-    workspace.page.year = workspace.page.year.map(|old| position.unwrap_or(old));
+    if let Some(position) = position.parse().ok().filter(|position| *position < UPTIMES.len()) {
+        choose(workspace, |choice| choice.uptime = position);
+    }
+}
+
+pub(crate) fn start(workspace: &Workspace) -> Box<dyn Work> {
+    Box::new(Year {
+        columns: None,
+        seen: seen(&workspace.runs[Side::A]),
+        is_restored: false,
+        has_failed: false,
+    })
+}
+
+impl Work for Year {
+    fn react(&mut self, workspace: &mut Workspace, event: &Event) {
+        match event {
+            Event::Acted(_) | Event::Rewritten(_) => {
+                let run = &workspace.runs[Side::A];
+                let (design, steps) = std::mem::replace(&mut self.seen, seen(run));
+                let last = run.session.scenario().script.iter().rfind(|step| step.at <= workspace.playhead());
+                let is_fault = self.seen.0 == design
+                    && self.seen.1 > steps
+                    && last.is_some_and(|step| is_change(&step.action));
+                // The user wants to see the fault's effect. A slide couldn't open the year again.
+                if is_fault && workspace.page.hosting.slide.is_none() {
+                    workspace.close_view(Kind::Year);
+                }
+            }
+            Event::StackRestored => self.is_restored = true,
+            Event::TrialsFailed(Requester::Year) => self.has_failed = true,
+            Event::TrialsRetried(Requester::Year) => self.has_failed = false,
+            _ => {}
+        }
+    }
+
+    fn tick(&mut self, workspace: &mut Workspace, frame: &mut Frame<'_>) {
+        if !frame.is_held {
+            let before = self.progress();
+            self.follow(workspace);
+            frame.has_changed = before != self.progress();
+        }
+    }
+
+    fn stop(&mut self, workspace: &mut Workspace) {
+        workspace.trials.request(Requester::Year, [], 1, &mut workspace.out);
+    }
+
+    fn headline(&self, workspace: &Workspace, _: Headline) -> Headline {
+        self.summary(uptime(workspace))
+    }
+
+    fn preview(&self, down: usize) -> Option<PreviewRun> {
+        let (design, order) = self.crashes(down)?;
+        with_crashes(design, order).map(|(scenario, period)| PreviewRun { scenario, period })
+    }
 }
 
 impl Year {
-    pub(crate) fn open_link(&mut self, workspace: &mut Workspace, view: &Suffix) {
-        let position = |value| UPTIMES.iter().position(|(percent, _)| *percent == value).unwrap_or(0);
-        workspace.page.year = view.get(suffix::YEAR).map(position);
-        *self = Self { previous: view.get(suffix::PREVIOUS).map(str::to_owned), ..Self::default() };
+    fn progress(&self) -> Option<(Source, usize, bool)> {
+        self.columns
+            .as_ref()
+            .map(|columns| (columns.source, columns.jobs().count(), columns.candidates.is_some()))
     }
 
-    pub(crate) fn add_to_link(&self, workspace: &Workspace, view: &mut Suffix) {
-        if let Some(position) = workspace.page.year {
-            view.add(suffix::YEAR, &UPTIMES[position].0);
-            self.previous.iter().for_each(|code| view.add(suffix::PREVIOUS, code));
-        }
-    }
-
-    /// The page has to draw its panels again when this changes.
-    pub(crate) fn look(&self) -> impl PartialEq + use<> {
-        let progress =
-            |columns: &Columns| (columns.source, columns.jobs().count(), columns.candidates.is_some());
-        (self.columns.as_deref().map(progress), self.has_failed)
-    }
-
-    /// While `is_held`, a gesture or an explanation has the playhead, or the year is hidden.
-    pub(crate) fn tick(&mut self, workspace: &mut Workspace, is_held: bool) {
-        if workspace.page.year.is_none() {
-            return self.end(workspace);
-        }
-        if is_held {
-            return;
-        }
+    fn follow(&mut self, workspace: &mut Workspace) {
         // The column has no Pause button now.
-        if workspace.page.has_tools() && std::mem::take(&mut workspace.clock.playing) {
-            self.has_paused = true;
+        if workspace.page.has_tools() {
+            workspace.pause_for_view();
         }
         let source = Source::of(&workspace.runs[Side::A]);
-        match self.columns.take() {
-            None => self.begin(workspace, source),
-            Some(columns) if columns.source != source => self.follow_edit(workspace, *columns, source),
-            same => self.columns = same,
+        match (self.columns.take(), std::mem::take(&mut self.is_restored)) {
+            (None, _) => self.begin(workspace, source, Vec::new()),
+            (Some(columns), true) => self.begin(workspace, source, columns.designs.into()),
+            (Some(columns), false) if columns.source != source => {
+                self.follow_edit(workspace, columns, source)
+            }
+            (same, false) => self.columns = same,
         }
         if let Some(columns) = self.columns.as_mut().filter(|_| !self.has_failed) {
             columns.advance(workspace);
         }
     }
 
-    fn end(&mut self, workspace: &mut Workspace) {
-        if self.columns.is_some() {
-            workspace.trials.request(Requester::Year, [], 1, &mut workspace.out);
-            workspace.clock.playing |= self.has_paused;
-        }
-        *self = Self::default();
-    }
-
-    fn begin(&mut self, workspace: &mut Workspace, source: Source) {
+    /// Compares the run with the previous design that the view's choice names. The `known` designs don't have to be tried again.
+    fn begin(&mut self, workspace: &mut Workspace, source: Source, mut known: Vec<Design>) {
+        let mut design = |scenario| match known.iter().position(|one| one.scenario == scenario) {
+            Some(index) => known.swap_remove(index),
+            None => Design::new(scenario),
+        };
         let run = &workspace.runs[Side::A];
-        let current = Design::new(design_of(run.session.scenario(), run));
-        let linked = self.previous.take().map(|code| link::decode(&code));
+        let current = design(design_of(run.session.scenario(), run));
+        let linked = workspace.views.year().and_then(|choice| choice.previous.as_deref()).map(link::decode);
         if matches!(linked, Some(Err(_))) {
             workspace.out.notify(Tone::Plain, texts::BAD_LINK);
         }
         let previous =
-            linked.and_then(Result::ok).map(|shared| Design::new(healthy(&shared.scenario, Time::ZERO)));
-        self.compare(&workspace.runs[Side::A], source, previous, current);
+            linked.and_then(Result::ok).map(|shared| design(healthy(&shared.scenario, Time::ZERO)));
+        self.compare(workspace, source, previous, current);
     }
 
     fn follow_edit(&mut self, workspace: &mut Workspace, mut columns: Columns, source: Source) {
         let run = &workspace.runs[Side::A];
         let design = design_of(run.session.scenario(), run);
         if design == columns.designs[1].scenario {
-            // The user has added a fault, and wants to see its effect.
-            if source.steps > columns.source.steps && source.revision != columns.source.revision {
-                workspace.page.year.take_if(|_| !workspace.page.restrictions.is_presenting);
-            }
             columns.source = source;
-            self.columns = Some(Box::new(columns));
+            self.columns = Some(columns);
             return;
         }
         let tried = columns.candidates.into_iter().flatten().find(|one| one.design.scenario == design);
@@ -167,15 +210,22 @@ impl Year {
         let previous = if is_other_design && old.year.is_ok() {
             Some(old)
         } else {
-            self.previous.as_ref().map(|_| older)
+            columns.has_previous.then_some(older)
         };
-        self.compare(run, source, previous, current);
+        self.compare(workspace, source, previous, current);
     }
 
     /// Without a previous design, the left column is one node.
-    fn compare(&mut self, run: &Run, source: Source, previous: Option<Design>, current: Design) {
+    fn compare(
+        &mut self,
+        workspace: &mut Workspace,
+        source: Source,
+        previous: Option<Design>,
+        current: Design,
+    ) {
         let previous = previous.filter(|design| design.year.is_ok());
-        self.previous = previous.as_ref().map(|design| design.link.clone());
+        choose(workspace, |choice| choice.previous = previous.as_ref().map(|design| design.link.clone()));
+        let (run, has_previous) = (&workspace.runs[Side::A], previous.is_some());
         let headings = match &previous {
             Some(old) => headings::of([&old.scenario, &current.scenario], Time::ZERO, false)
                 .unwrap_or_else(headings::unnamed),
@@ -186,24 +236,22 @@ impl Year {
         let is_fair = trade::have_same_conditions(&designs[0].scenario, &designs[1].scenario);
         let steady =
             designs.iter().filter(|_| is_fair).map(|one| Job::new(one.link.clone(), plan.clone())).collect();
-        self.columns =
-            Some(Box::new(Columns { source, designs, headings, steady, outcomes: None, candidates: None }));
+        self.columns = Some(Columns {
+            source,
+            designs,
+            has_previous,
+            headings,
+            steady,
+            outcomes: None,
+            candidates: None,
+        });
         self.has_failed = false;
     }
 
-    pub(crate) fn set_failed(&mut self, has_failed: bool) {
-        self.has_failed = has_failed;
-    }
-
-    /// Plays the card of this many failed nodes on the map. `None` shows the user's run again.
-    pub fn watch(&mut self, down: Option<usize>) {
-        self.watched = down;
-    }
-
-    /// The design and the order of crashes that the map should play instead of the user's run.
-    pub(crate) fn preview(&self) -> Option<(&Scenario, &[u16])> {
+    /// The design, and the typical order in which this many of its nodes crash.
+    fn crashes(&self, down: usize) -> Option<(&Scenario, &[u16])> {
         let current = &self.columns.as_ref()?.designs[1];
-        Some((&current.scenario, current.year.as_ref().ok()?.typical(self.watched?)?))
+        Some((&current.scenario, current.year.as_ref().ok()?.typical(down)?))
     }
 }
 

@@ -7,7 +7,7 @@ use netsplit_experiments::year::{Requests, words};
 use netsplit_scenario::metrics::difference::Quantity;
 
 use super::design::Design;
-use super::{Columns, UPTIMES, Year, design_of, texts};
+use super::{Columns, Year, design_of, texts, uptime};
 use crate::compare::trade::other_modes;
 use crate::design::setup::protocol;
 use crate::state::run::side::Side;
@@ -73,7 +73,7 @@ impl Year {
     pub fn button(&self, workspace: &Workspace) -> Option<Button> {
         let columns = self.columns.as_ref().filter(|one| one.designs[1].year.is_ok() && !self.has_failed)?;
         modes(workspace).first()?;
-        let offer = columns.offer(UPTIMES[workspace.page.year?].1);
+        let offer = columns.offer(uptime(workspace));
         let details = match offer {
             Some((candidate, downtime)) => texts::with_mode(candidate.mode.says, words::duration(downtime)),
             None if columns.has_tried_all() => texts::NO_BETTER_MODE.to_owned(),
@@ -83,12 +83,11 @@ impl Year {
     }
 
     pub fn accept(&mut self, workspace: &mut Workspace) {
-        let offer =
-            self.columns.as_ref().zip(workspace.page.year).and_then(|(one, at)| one.offer(UPTIMES[at].1));
+        let offer = self.columns.as_ref().and_then(|columns| columns.offer(uptime(workspace)));
         if let Some(mode) = offer.map(|(candidate, _)| candidate.mode) {
             protocol::choose_mode(workspace, Side::A, mode);
             // The mode has been tried, so its year is on the page before a second click.
-            self.tick(workspace, false);
+            self.follow(workspace);
         }
     }
 }

@@ -13,6 +13,7 @@ use crate::results::status::result::Headline;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{page, settle};
 use crate::state::page::emphasis::plain;
+use crate::state::views::Kind;
 
 fn opened() -> Lab {
     let mut lab = first_screen(5_000);
@@ -27,12 +28,12 @@ fn headline(lab: &mut Lab) -> String {
 }
 
 fn table(lab: &Lab) -> Table {
-    lab.compare.year.table(&lab.workspace).unwrap()
+    lab.year().table(&lab.workspace).unwrap()
 }
 
 fn stay_up_longer(lab: &mut Lab) {
-    assert!(lab.compare.year.button(&lab.workspace).unwrap().is_ready);
-    lab.apply(|lab| lab.compare.year.accept(&mut lab.workspace));
+    assert!(lab.year().button(&lab.workspace).unwrap().is_ready);
+    lab.apply(|lab| lab.with_work(Year::accept));
     run_trials(lab);
 }
 
@@ -67,8 +68,8 @@ fn three_clicks_lead_from_the_first_screen_to_three_nines() {
         "{said}"
     );
     assert_eq!((writes.cells[1].note.as_str(), rows[1].id), ("99.9% up: three nines", "stale"));
-    assert!(!lab.compare.year.button(&lab.workspace).unwrap().is_ready);
-    assert!(!lab.compare.trade.has_table() && !lab.compare.trade.has_button());
+    assert!(!lab.year().button(&lab.workspace).unwrap().is_ready);
+    assert!(lab.table().is_none() && !lab.compare.trade.has_button());
 }
 
 #[test]
@@ -103,7 +104,7 @@ fn a_card_plays_on_the_map_and_leaves_the_run_alone() {
     let down = |lab: &Lab| {
         lab.on_map().run(Side::A).frame.nodes.iter().filter(|one| one.status == Status::Down).count()
     };
-    lab.apply(|lab| lab.compare.year.watch(Some(2)));
+    lab.apply(|lab| lab.workspace.choose_preview(Some(2)));
     (0..5).for_each(|_| _ = lab.tick(100.0, &mut || true));
     assert_eq!((down(&lab), lab.preview_progress()), (2, Some(1.0)));
     assert_eq!((lab.workspace.address(), lab.run(Side::A).session.changes().revision()), (address, revision));
@@ -118,13 +119,13 @@ fn a_fault_closes_the_year_and_a_large_design_has_no_figure() {
     let mut lab = opened();
     assert!(lab.act(Action::Crash(NodeId(1))));
     run_trials(&mut lab);
-    assert!(!lab.shows_year());
+    assert!(!lab.shows(Kind::Year));
 
     let mut scenario = lab.run(Side::A).session.scenario().clone();
     netsplit_experiments::design::resize(&mut scenario, None, 10);
     assert!(lab.load(scenario));
     lab.apply(|lab| open(&mut lab.workspace));
     settle(&mut lab);
-    assert!(run_trials(&mut lab).is_empty() && lab.compare.year.table(&lab.workspace).is_none());
+    assert!(run_trials(&mut lab).is_empty() && lab.year().table(&lab.workspace).is_none());
     assert!(headline(&mut lab).ends_with("limited to 9 nodes. This design has 10."));
 }

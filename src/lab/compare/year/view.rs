@@ -4,7 +4,7 @@ use netsplit_experiments::year::{self, DAYS, Requests, words};
 use netsplit_scenario::metrics::difference::Quantity;
 
 pub use super::offer::Button;
-use super::{Columns, UPTIMES, Year, texts};
+use super::{Columns, Year, texts, uptime};
 use crate::compare::trade::table::{Cell, Row};
 use crate::compare::trade::{Cost, cost};
 use crate::design::setup::headline::listed;
@@ -61,12 +61,34 @@ impl Columns {
     fn price(&self, is_shorter: Option<bool>) -> Option<Cost> {
         cost(self.outcomes.as_ref()?, is_shorter?)
     }
+
+    fn cards(&self, [old, new]: [&year::Year; 2], uptime: f64, watched: Option<usize>) -> Vec<Card> {
+        let nodes = new.names().len();
+        let before =
+            if self.has_previous && old.names().len() == nodes { old.groups(uptime) } else { Vec::new() };
+        let card = |group: year::Group| {
+            let failed = group.failed[Requests::Writes as usize];
+            let earlier = before.iter().find(|other| other.down == group.down);
+            Card {
+                down: group.down,
+                nodes,
+                heading: words::heading(group.down),
+                time: words::duration(group.time),
+                failed,
+                result: words::result_of_writes(failed),
+                before: earlier
+                    .map(|other| texts::before(words::result(other.failed[Requests::Writes as usize]))),
+                is_watched: watched == Some(group.down),
+            }
+        };
+        new.groups(uptime).into_iter().map(card).collect()
+    }
 }
 
 impl Year {
-    pub(crate) fn headline(&self, workspace: &Workspace) -> Headline {
+    pub(super) fn summary(&self, uptime: f64) -> Headline {
         let plain = |text: String| Headline::from(Status::new(status::Tone::Plain, text));
-        let uptime = UPTIMES[workspace.page.year.unwrap_or(0)].1;
+
         let Some(columns) = &self.columns else { return plain(texts::PLAYING.to_owned()) };
         if let Some(problem) = columns.designs.iter().rev().find_map(|design| design.year.as_ref().err()) {
             return plain(problem.to_string());
@@ -77,7 +99,7 @@ impl Year {
         let times = years.map(|year| year.downtime(Requests::Writes, uptime));
         let lead = words::lead(Requests::Writes, times[1], columns.designs[1].waiting.is_empty());
         let (old, is_shorter) = (words::duration(times[0]), is_shorter(times));
-        let comparison = match (is_shorter, self.previous.is_some()) {
+        let comparison = match (is_shorter, columns.has_previous) {
             (Some(_), true) => texts::not(old),
             (Some(true), false) => texts::LESS_THAN_ONE_NODE.to_owned(),
             (Some(false), false) => texts::MORE_THAN_ONE_NODE.to_owned(),
@@ -85,7 +107,7 @@ impl Year {
             (None, false) => texts::AS_ONE_NODE.to_owned(),
         };
         let rest = match words::reason(years[1], uptime) {
-            _ if years[1].names().len() == 1 && self.previous.is_none() => texts::ONLY_NODE.to_owned(),
+            _ if years[1].names().len() == 1 && !columns.has_previous => texts::ONLY_NODE.to_owned(),
             Some(reason) => texts::with_reason(comparison, reason),
             None => texts::sentence(comparison),
         };
@@ -102,7 +124,7 @@ impl Year {
 
     /// `None` until both designs have a figure.
     pub fn table(&self, workspace: &Workspace) -> Option<Table> {
-        let (columns, uptime) = (self.columns.as_ref()?, UPTIMES[workspace.page.year?].1);
+        let (columns, uptime) = (self.columns.as_ref()?, uptime(workspace));
         let years = columns.years(uptime)?;
         let row = |id, title, subtitle: &str, requests, note: &dyn Fn(&year::Year, f64) -> String| {
             let times = years.map(|year| year.downtime(requests, uptime));
@@ -127,8 +149,7 @@ impl Year {
         });
         let times = years.map(|year| year.downtime(Requests::Writes, uptime));
         // One node is only a yardstick, so its advantages need no row.
-        let price =
-            columns.price(is_shorter(times).filter(|is_shorter| *is_shorter || self.previous.is_some()));
+        let price = columns.price(is_shorter(times).filter(|is_shorter| *is_shorter || columns.has_previous));
         let price = price.map(|price| Row { subtitle: texts::WITHOUT_FAULTS.to_owned(), ..price.row });
         let need =
             |side: usize| years[side].need(Requests::Writes).map(|need| need.to_string()).unwrap_or_default();
@@ -139,41 +160,16 @@ impl Year {
                 words::nines(time)
             }),
             rows: [reads].into_iter().chain(price).collect(),
-            cards: self.cards(years, uptime),
+            cards: columns.cards(years, uptime, workspace.preview()),
             notes: words::sum(years[1], uptime).into_iter().chain([words::ASSUMPTIONS.to_owned()]).collect(),
             is_final: columns.steady.is_empty()
                 && columns.designs.iter().all(|design| design.waiting.is_empty()),
         })
     }
 
-    fn cards(&self, [old, new]: [&year::Year; 2], uptime: f64) -> Vec<Card> {
-        let nodes = new.names().len();
-        let before = if self.previous.is_some() && old.names().len() == nodes {
-            old.groups(uptime)
-        } else {
-            Vec::new()
-        };
-        let card = |group: year::Group| {
-            let failed = group.failed[Requests::Writes as usize];
-            let earlier = before.iter().find(|other| other.down == group.down);
-            Card {
-                down: group.down,
-                nodes,
-                heading: words::heading(group.down),
-                time: words::duration(group.time),
-                failed,
-                result: words::result_of_writes(failed),
-                before: earlier
-                    .map(|other| texts::before(words::result(other.failed[Requests::Writes as usize]))),
-                is_watched: self.watched == Some(group.down),
-            }
-        };
-        new.groups(uptime).into_iter().map(card).collect()
-    }
-
     /// The sentence about the card that plays on the map.
-    pub fn preview_caption(&self) -> Option<String> {
-        let (design, order) = self.preview()?;
+    pub fn preview_caption(&self, workspace: &Workspace) -> Option<String> {
+        let (design, order) = self.crashes(workspace.preview()?)?;
         let names: Vec<String> = order.iter().map(|node| year::node_name(design, *node).to_owned()).collect();
         Some(match &names[..] {
             [] => texts::PREVIEW_OF_ALL.to_owned(),

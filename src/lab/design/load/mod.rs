@@ -127,14 +127,14 @@ pub fn toggle(workspace: &mut Workspace) {
     }
 }
 
-/// Whether the page has the button for [`toggle`]. A pinned setting or the year takes its place.
-pub fn can_toggle(workspace: &Workspace, has_pin: bool) -> bool {
+/// Whether the page has the button for [`toggle`]. A pinned setting or a view's own control takes its place.
+pub fn can_toggle(workspace: &Workspace) -> bool {
     let run = &workspace.runs[Side::A];
     let is_useful =
         can_change_workload(workspace) && !run.has_shops() && !run.session.scenario().clients.is_empty();
     workspace.page.has_tools()
-        && !has_pin
-        && !workspace.shows_year()
+        && !workspace.shows_slider()
+        && !workspace.top().traits().is_timeless
         && (is_useful || workspace.shows_load() || run.is_about_load())
 }
 

@@ -59,5 +59,5 @@ impl AddBar {
 /// Whether the page has Add and Remove. A scene's story depends on its nodes and clients.
 pub fn is_offered(workspace: &Workspace) -> bool {
     let run = &workspace.runs[Side::A];
-    !run.is_guided && !run.has_shops() && run.viewpoint.is_none()
+    workspace.page.allowed().details && !run.has_shops() && run.viewpoint.is_none()
 }

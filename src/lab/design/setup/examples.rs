@@ -12,7 +12,7 @@ use crate::state::workspace::Workspace;
 
 pub fn open(workspace: &mut Workspace, number: usize) {
     // Undo and the browser's Back button return to the previous run.
-    if load(workspace, number) && workspace.page.route.is_lab() {
+    if load(workspace, number) && workspace.page.allowed().panels {
         workspace.push_address();
     }
 }
@@ -33,7 +33,7 @@ pub(crate) fn open_by_id(workspace: &mut Workspace, id: &str) {
     match examples::ALL.iter().position(|example| example.id == id) {
         Some(number) => {
             load(workspace, number);
-            workspace.page.restrictions.assignment = None;
+            workspace.page.hosting.assignment.code = None;
         }
         None => {
             workspace.out.notify(Tone::Bad, texts::no_such_example(id.chars().take(60).collect::<String>()));

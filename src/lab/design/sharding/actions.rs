@@ -284,7 +284,7 @@ impl Sharding {
 pub fn can_change_membership(workspace: &Workspace, side: Side) -> bool {
     let run = &workspace.runs[side];
     run.shows_shards()
-        && !run.is_guided
+        && workspace.page.allowed().details
         && !run.is_locked(Lock::Protocol)
         && workspace.page.assignment().is_none()
 }

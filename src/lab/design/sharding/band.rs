@@ -28,7 +28,7 @@ impl Sharding {
         let (shows_results, no_health) = (workspace.shows_results(side), Health::default());
         // The settings decide this, not the measurements, so that the map doesn't jump while the run plays.
         let has_histogram =
-            is_skewed(run) && workspace.page.panel.is_none() && !workspace.page.route.is_chapter();
+            is_skewed(run) && workspace.page.panel.is_none() && workspace.page.allowed().details;
         // The skew is part of a question's setting, so it isn't hidden with the results.
         let demand = has_histogram.then(|| demand(run, &shards));
         let hot = hot_key(run);
@@ -38,8 +38,12 @@ impl Sharding {
             has_ranges: has_ranges(run),
             health: if shows_results { &run.shard_health } else { &no_health },
             demand: demand.as_ref(),
-            spotlight: run.lit_shards(),
-            marked: if run.marked_keys().is_empty() { hot.as_slice() } else { run.marked_keys() },
+            spotlight: workspace.views.lit_shards(run),
+            marked: if workspace.views.marked_keys(run).is_empty() {
+                hot.as_slice()
+            } else {
+                workspace.views.marked_keys(run)
+            },
             is_editable: is_editable(workspace, side),
             drag: self.drag(side).map(|drag| (drag.from, drag.to)),
             width,
@@ -94,9 +98,10 @@ pub fn location(workspace: &Workspace, side: Side) -> Option<Headline> {
 }
 
 /// The colour of the one shard that the headline names.
-pub fn headline_colour(run: &Run) -> Option<Colour> {
+pub fn headline_colour(workspace: &Workspace, side: Side) -> Option<Colour> {
+    let run = &workspace.runs[side];
     let shards = run.shards()?;
-    let shard = match run.lit_shards().filter(|_| run.spotlight.is_some()) {
+    let shard = match workspace.views.spotlight().map(|spotlight| &spotlight.shards[..]) {
         Some(&[place]) => shards.at(place),
         Some(_) => None,
         None => shards.holder(subject(run)?.0),
@@ -122,7 +127,7 @@ pub(super) fn demand(run: &Run, shards: &Shards<'_>) -> Demand {
 pub fn is_editable(workspace: &Workspace, side: Side) -> bool {
     !workspace.runs[side].is_locked(Lock::Protocol)
         && !workspace.page.forbids(Permission::Sharding)
-        && !workspace.page.route.is_chapter()
+        && workspace.page.allowed().details
 }
 
 pub fn has_ranges(run: &Run) -> bool {

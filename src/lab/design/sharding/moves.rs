@@ -10,7 +10,7 @@ use crate::state::workspace::Workspace;
 /// `None` unless the last change may be shown. No single node knows where all keys are.
 pub fn shown(workspace: &Workspace, side: Side) -> Option<&Moves> {
     let run = &workspace.runs[side];
-    (run.moves.change.is_some() && workspace.shows_results(side) && !run.is_guided).then_some(&run.moves)
+    (run.moves.change.is_some() && workspace.shows_results(side)).then_some(&run.moves)
 }
 
 pub fn headline(workspace: &Workspace, side: Side) -> Option<Headline> {

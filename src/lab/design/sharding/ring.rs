@@ -9,15 +9,26 @@ use crate::state::run::Run;
 use crate::state::run::load_view::has_hot_key;
 use crate::state::run::selection::{Selected, Target};
 use crate::state::run::side::Side;
+use crate::state::views::Views;
 use crate::state::workspace::Workspace;
 
 /// `None` unless the run shows its ring.
-pub fn ring(run: &Run, shows_results: bool, Size { width, height }: Size) -> Option<Ring> {
+pub fn ring(workspace: &Workspace, side: Side, size: Size) -> Option<Ring> {
+    of_run(&workspace.runs[side], &workspace.views, workspace.shows_results(side), size)
+}
+
+/// Like [`ring`], for a run that may not be open.
+pub(crate) fn of_run(
+    run: &Run,
+    views: &Views,
+    shows_results: bool,
+    Size { width, height }: Size,
+) -> Option<Ring> {
     let shards = run.shards().filter(|_| run.shows_ring())?;
     let hidden = (!shows_results).then(|| (run.moves.without_change(), Health::default()));
     let (moves, health) =
         hidden.as_ref().map_or((&run.moves, &run.shard_health), |(moves, health)| (moves, health));
-    let marked = match run.marked_keys() {
+    let marked = match views.marked_keys(run) {
         [] => hot_key(run),
         [key] => Some(shards.map.placed_as(*key)),
         _ => None,
@@ -25,9 +36,14 @@ pub fn ring(run: &Run, shows_results: bool, Size { width, height }: Size) -> Opt
     let focus = Focus {
         key: run.pointed.subject().map(|(key, _)| key).or(marked),
         node: run.pointed.node.or(run.selected_node()),
-        lit_shards: run.lit_shards(),
+        lit_shards: views.lit_shards(run),
     };
     Ring::new(Source { shards: &shards, moves, health, names: &run.map_names(), focus }, width, height)
+}
+
+/// Whether the user can switch between the ring and the bar.
+pub fn can_switch(workspace: &Workspace, side: Side) -> bool {
+    workspace.runs[side].can_show_ring() && workspace.page.allowed().details
 }
 
 /// Switches between the ring and the bar.

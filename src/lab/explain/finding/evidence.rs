@@ -29,7 +29,7 @@ impl Necessity {
     }
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LostWrites {
     /// Such as `18 writes will be lost`.
     pub title: String,
@@ -38,7 +38,7 @@ pub struct LostWrites {
     pub list: Vec<(String, Vec<(String, String)>)>,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogDivergence {
     pub says: String,
     /// The log that will be overwritten, then the leader's, each with the name of its node.

@@ -34,7 +34,7 @@ const MOST_ROWS: usize = 16;
 const KEPT_ROWS: (usize, usize) = (4, 6);
 
 /// It is as of the end of its steps.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Finding {
     /// `None` if it only tells an incident, or the changes of a link. It then has no sentences and no bars.
     pub subject: Option<Subject>,

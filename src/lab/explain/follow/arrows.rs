@@ -138,7 +138,7 @@ impl Follow {
         let trace = self.trace()?;
         let drawn = map.run.names.endpoints().into_iter().filter(|endpoint| map.is_drawn(*endpoint));
         let bodies =
-            drawn.map(|endpoint| (body(map, endpoint), self.bystanders().contains(&endpoint))).collect();
+            drawn.map(|endpoint| (body(map, endpoint), self.bystanders.contains(&endpoint))).collect();
         // A query that only lacks some shards didn't stop at its coordinator.
         let has_replies =
             self.route().is_some_and(|route| route.branches.iter().any(|one| one.reply.is_some()));

@@ -18,23 +18,24 @@ pub struct Caption {
 
 impl Follow {
     pub fn caption(&self, run: &Run) -> Caption {
-        let main = match self.followed() {
-            Some(Followed::Traced(trace)) => {
+        let main = match &self.followed {
+            Followed::Traced(trace) => {
                 let names = run.map_names();
                 let of_query = self.route().and_then(|route| of_query(words(run, &names), trace, route));
                 return of_query.unwrap_or_else(|| of_trace(run, words(run, &names), trace));
             }
-            Some(Followed::NotSent) => texts::NOT_SENT,
-            Some(Followed::Gone) => texts::GONE,
-            Some(Followed::Discarded(_)) => texts::DISCARDED,
-            Some(Followed::Searching) | None => texts::SEARCHING,
+            Followed::NotSent => texts::NOT_SENT,
+            Followed::Gone => texts::GONE,
+            Followed::Discarded(_) => texts::DISCARDED,
+            Followed::Searching => texts::SEARCHING,
         };
         Caption { main: main.to_owned(), detail: String::new() }
     }
 
     /// Why the playhead should move to the end of the request, if it should. See [`Self::go_to_end`].
     pub fn reason_to_go_to_end(&self, run: &Run) -> Option<&'static str> {
-        match self.followed().filter(|_| !self.is_advancing())? {
+        match &self.followed {
+            _ if self.deadline.is_some() => None,
             Followed::NotSent => Some(texts::PLAYHEAD_IS_EARLIER),
             Followed::Discarded(_) => Some(texts::REPLAY_RESTORES),
             Followed::Traced(trace) if trace.is_pending() => Some(texts::STILL_PENDING),

@@ -1,17 +1,15 @@
 //! Finds the request that the user means, and finds it again after the run's past has changed.
 
-use netsplit_scenario::metrics::meters::Request;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{CallKind, Operation};
-use netsplit_sim::ids::{ClientId, Key, OpId};
+use netsplit_sim::ids::{ClientId, Key};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Time;
 
-use super::{Choice, texts};
-use crate::results::meters::numbers::Kind;
-use crate::results::meters::strips::{StripPoint, latency_y, rows_of_clients};
+use super::texts;
 use crate::state::run::Run;
+use crate::state::views::Choice;
 
 /// The most characters of a link's operation number that a notice quotes.
 const QUOTED: usize = 20;
@@ -64,7 +62,7 @@ pub(super) fn choose<'a>(
         }
         Choice::Sent(client) => latest_of(*client).next(),
         Choice::Operation(op) => all.get(op.index()),
-        Choice::Nearest(point) => nearest(run, point).and_then(|op| all.get(op.index())),
+
         Choice::Linked(number) => return linked(all, number),
         Choice::Next => return next(run, current),
     };
@@ -122,37 +120,4 @@ fn will_send(run: &Run, client: ClientId) -> bool {
         }
     }
     !pace.sends_nothing()
-}
-
-/// The request of the point's row that is drawn nearest to it. The kind that the row shows, reads or writes, is preferred.
-fn nearest(run: &Run, point: &StripPoint) -> Option<OpId> {
-    let StripPoint { kind, axis, ceiling_ms, x, y } = *point;
-    let rows = rows_of_clients(run.placed());
-    let position = (y / 100.0).clamp(0.0, 0.999) * rows.len() as f64;
-    let row = rows.get(position as usize);
-    // A strip that shows the protocol's own property has no row for each client.
-    let shows_reads = run.session.purpose().properties().is_empty();
-    let (row, wants_write) = match kind {
-        Kind::Latency { of_writes } => (None, of_writes),
-        Kind::Consistency => (row.filter(|_| shows_reads), !shows_reads),
-        Kind::Throughput => (None, true),
-        Kind::Availability => (row, position - libm::floor(position) < 0.5),
-    };
-    let x_of = |at: Time| 100.0 * (at.as_ms() - axis.from.as_ms()) / axis.to.since(axis.from).as_ms();
-    let distance = |request: &Request| {
-        let end = request.ended.unwrap_or(run.session.now());
-        // A served request is drawn where it ended, and an unserved one for as long as it waited.
-        if !request.succeeded {
-            return (x_of(request.called) - x).max(x - x_of(end)).max(0.0);
-        }
-        let height = match kind {
-            Kind::Latency { .. } => latency_y(end.since(request.called).as_ms(), ceiling_ms),
-            _ => y,
-        };
-        (x_of(end) - x).abs() + (height - y).abs() / 4.0
-    };
-    let in_view = since(run, Time::ZERO).iter().filter(|one| one.returned.is_none_or(|at| at >= axis.from));
-    let in_row = in_view.filter(|one| row.is_none_or(|clients| clients.contains(&one.client)));
-    let ranked = in_row.map(Request::of).map(|one| (one.is_write != wants_write, distance(&one), one.op));
-    ranked.min_by(|a, b| a.0.cmp(&b.0).then(a.1.total_cmp(&b.1))).map(|(.., op)| op)
 }

@@ -7,7 +7,7 @@ use netsplit_sim::ids::{Key, OpId};
 use netsplit_sim::time::Span;
 
 use crate::state::run::Run;
-use crate::state::run::spotlight::Spotlight;
+use crate::state::views::Spotlight;
 
 /// With more keys than this, the markers would hide the bar.
 const MOST_MARKED: usize = 12;

@@ -8,10 +8,12 @@ use netsplit_sim::ids::Endpoint;
 use netsplit_sim::time::{Span, Time};
 
 use super::choose::{Identity, NotFound, choose};
-use super::{Choice, Follow, Followed, Open, arrows, caption, shards, texts};
+use super::{Follow, Followed, arrows, caption, texts};
+use crate::explain::work::Work;
 use crate::state::page::outbox::Tone;
 use crate::state::run::Run;
 use crate::state::run::side::Side;
+use crate::state::views::Choice;
 use crate::state::workspace::Workspace;
 use crate::units;
 
@@ -24,58 +26,46 @@ const SLICE: u32 = 64;
 
 impl Follow {
     /// Does one frame's work. `has_time` returns whether this frame may do more.
-    pub(crate) fn tick(&mut self, workspace: &mut Workspace, has_time: &mut dyn FnMut() -> bool) {
-        self.track(workspace, has_time);
-        let run = &mut workspace.runs[Side::A];
-        run.spotlight = self.route().and_then(|route| shards::spotlight(run, route));
-    }
-
-    fn track(&mut self, workspace: &mut Workspace, has_time: &mut dyn FnMut() -> bool) {
-        let Some(open) = &mut self.open else { return };
+    pub(super) fn track(&mut self, workspace: &mut Workspace, has_time: &mut dyn FnMut() -> bool) {
         if workspace.runs.is_replaying() {
-            return open.derive(&workspace.runs[Side::A]);
+            return self.derive(&workspace.runs[Side::A]);
         }
-        let was_busy = open.choice.is_some() || open.deadline.is_some();
+        let was_busy = self.choice.is_some() || self.deadline.is_some();
         let before = workspace.runs[Side::A].session.now();
-        let result = open.pursue(&mut workspace.runs[Side::A], has_time);
+        let result = self.pursue(&mut workspace.runs[Side::A], has_time);
         if workspace.runs[Side::A].session.now() != before {
             workspace.refresh(Side::A);
         }
-        open.derive(&workspace.runs[Side::A]);
+        self.derive(&workspace.runs[Side::A]);
         if let Err(reason) = result {
-            let tone = if matches!(open.choice, Some(Choice::Linked(_))) { Tone::Bad } else { Tone::Plain };
-            (open.choice, open.deadline) = (None, None);
+            let tone = if matches!(self.choice, Some(Choice::Linked(_))) { Tone::Bad } else { Tone::Plain };
+            (self.choice, self.deadline) = (None, None);
             workspace.out.notify(tone, reason);
-            if open.request.is_none() {
-                self.close(workspace);
+            if self.request.is_none() {
+                workspace.close_explanation();
             }
-        } else if was_busy && open.deadline.is_none() {
+        } else if was_busy && self.deadline.is_none() {
             let run = &workspace.runs[Side::A];
             let caption::Caption { main, detail } = self.caption(run);
-            let headline = self.headline(run).map_or_else(String::new, |headline| headline.title + ". ");
+            let headline = self.band(run).map_or_else(String::new, |headline| headline.title + ". ");
             workspace.out.announce(format!("{headline}{main} {detail}"));
         }
     }
 
     /// Moves the playhead to the end of the request, forwards or back.
     pub fn go_to_end(&mut self, workspace: &mut Workspace) {
-        let Some((open, request)) = self.open.as_mut().and_then(|open| open.request.map(|one| (open, one)))
-        else {
-            return;
-        };
+        let Some(request) = self.request else { return };
         let run = &workspace.runs[Side::A];
         if let Some(end) = request.find(run).and_then(|operation| operation.returned) {
             if workspace.allows(Side::A, Lock::Time) {
                 workspace.seek(Side::A, end);
             }
         } else {
-            open.wait(run);
+            self.wait(run);
             workspace.clock.pause();
         }
     }
-}
 
-impl Open {
     /// Resolves the user's choice, and advances the run as far as that needs. An error is the text of a notice.
     fn pursue(&mut self, run: &mut Run, has_time: &mut dyn FnMut() -> bool) -> Result<(), String> {
         let mut played = 0_u32;

@@ -16,25 +16,23 @@ use crate::map::layout::detail::Detail;
 use crate::map::picture::MapPicture;
 use crate::map::picture::election::{Ring, StepNumber};
 use crate::state::geometry::{Point, Rect};
-use crate::state::run::side::Side;
 
 /// More numbers than this would crowd the map.
 const MOST_NUMBERS: usize = 5;
 
+/// Draws the tally that slow motion holds.
+pub(crate) fn draw_held_tally(story: &Story, map: Map<'_>, picture: &mut MapPicture) {
+    if let Some(round) = story.held_round(map.workspace).filter(|_| !picture.is_tiled && !map.run.is_watched)
+    {
+        votes::draw(map, round, picture);
+    }
+}
+
 impl Stepper {
-    /// While it is closed, it draws the tally that slow motion holds.
-    pub(crate) fn draw(&self, story: &Story, side: Side, map: Map<'_>, picture: &mut MapPicture) {
-        let Some((finding, index)) = self.current().filter(|_| self.side() == Some(side)) else {
-            let held = story
-                .held_round(map.workspace)
-                .filter(|_| !self.is_open() && !picture.is_tiled && !map.run.is_watched);
-            return held.into_iter().for_each(|round| votes::draw(map, round, picture));
-        };
+    pub(super) fn draw_step(&self, map: Map<'_>, picture: &mut MapPicture) {
+        let Some((finding, index)) = self.current() else { return };
         let current = &finding.steps[index];
-        let shows_key = self
-            .open
-            .as_ref()
-            .is_some_and(|open| values::draw(map, &open.values, &finding.steps[index..], picture));
+        let shows_key = values::draw(map, &self.values, &finding.steps[index..], picture);
         if map.run.session.now() == current.at && !picture.is_tiled && !shows_key {
             match current.round() {
                 Some(round) => votes::draw(map, round, picture),
@@ -111,7 +109,7 @@ fn point_out(map: Map<'_>, step: &Step, picture: &mut MapPicture) {
             None => (texts::succeeded(kind), Mood::Glad),
             Some(Trouble::TimedOut(_)) => (texts::request_timed_out(kind), Mood::Sad),
             Some(Trouble::Refused(_)) => (texts::was_refused(kind), Mood::Sad),
-            Some(trouble) => (client_label(map.run, mark.client, trouble), Mood::Startled),
+            Some(trouble) => (client_label(map, mark.client, trouble), Mood::Startled),
         };
         (mark.trouble, mark.latency) = (trouble, Vec::new());
     }

@@ -3,9 +3,9 @@
 
 use netsplit_sim::time::Time;
 
-use super::{Stepper, can_go_back, spoken};
+use super::{Stepper, spoken};
 use crate::state::playback::Limits;
-use crate::state::run::side::Side;
+
 use crate::state::workspace::Workspace;
 
 // These are in milliseconds of real time.
@@ -23,10 +23,19 @@ pub(super) struct Replay {
     wait_ms: f64,
 }
 
+impl Replay {
+    /// The speed of the next frame, and where it has to stop.
+    pub(super) fn limits(&self) -> Limits {
+        let speed = (self.to.since(self.from).0 as f64 * 1_000.0 / TRAVEL_MS).max(1.0);
+        let until = if self.wait_ms > 0.0 { self.from } else { self.to };
+        Limits { least_speed: speed, most_speed: speed, until, awaited: None }
+    }
+}
+
 impl Stepper {
     /// Plays from the first step to the last.
     pub fn replay(&mut self, workspace: &mut Workspace) {
-        if can_go_back(workspace) && self.current().is_some() {
+        if workspace.can_go_back() && self.current().is_some() {
             self.go_to(workspace, 0);
             workspace.clock.playing = true;
             self.wait_at(workspace, 0);
@@ -36,11 +45,10 @@ impl Stepper {
     /// The playhead has to be at that step. After the last one, the run pauses.
     fn wait_at(&mut self, workspace: &mut Workspace, index: usize) {
         self.reveal(index);
-        let Some(open) = &mut self.open else { return };
-        let Some(finding) = &open.finding else { return };
-        let (step, next) = (&finding.steps[index], Some(index + 1).filter(|next| *next <= open.last));
-        (open.current, open.moment) = (index, step.at);
-        open.replay = next.map(|next| Replay {
+        let Some(finding) = self.finding.clone() else { return };
+        let (step, next) = (&finding.steps[index], Some(index + 1).filter(|next| *next <= self.last));
+        self.arrive(workspace, index, step.at);
+        self.replay = next.map(|next| Replay {
             from: step.at,
             to: finding.steps[next].at,
             wait_ms: if step.round().is_some() { TALLY_MS } else { WAIT_MS },
@@ -51,23 +59,14 @@ impl Stepper {
         }
     }
 
-    /// The speed of the next frame, and where it has to stop. `None` outside a replay.
-    pub(crate) fn limits(&self) -> Option<Limits> {
-        let Replay { from, to, wait_ms } = self.open.as_ref()?.replay.as_ref()?;
-        let speed = (to.since(*from).0 as f64 * 1_000.0 / TRAVEL_MS).max(1.0);
-        Some(Limits {
-            least_speed: speed,
-            most_speed: speed,
-            until: if *wait_ms > 0.0 { *from } else { *to },
-        })
-    }
-
     pub(super) fn follow_replay(&mut self, workspace: &mut Workspace, real_ms: f64) {
-        let now = workspace.runs[Side::A].session.seek_target();
-        let Some(open) = self.open.as_mut().filter(|_| !workspace.clock.rebuilding) else { return };
+        if workspace.clock.rebuilding {
+            return;
+        }
+        let now = workspace.playhead();
         // The user has scrubbed away.
-        open.replay.take_if(|replay| !(replay.from..=replay.to).contains(&now));
-        let Some(replay) = open.replay.as_mut().filter(|_| workspace.clock.playing) else { return };
+        self.replay.take_if(|replay| !(replay.from..=replay.to).contains(&now));
+        let Some(replay) = self.replay.as_mut().filter(|_| workspace.clock.playing) else { return };
         // Two steps at the same instant have no travel between them, so the first waits instead.
         let least_ms = if replay.from == replay.to { -TRAVEL_MS } else { 0.0 };
         replay.wait_ms -= real_ms;

@@ -133,13 +133,21 @@ impl Story {
 
     /// Scenes, slides and the tests of an assignment have their own pace and their own words.
     fn applies(workspace: &Workspace) -> bool {
-        workspace.page.has_free_playback()
+        workspace.page.allowed().playback
             && workspace.shows_results(Side::A)
             && workspace.page.assignment().is_none()
     }
 
     pub fn steps(&self) -> &[Step] {
         &self.steps
+    }
+
+    /// Whether the cluster has reacted to run A's incident. A watched key shows that in its own way.
+    pub(crate) fn has_recovery(&self, workspace: &Workspace) -> bool {
+        let is_reaction = |step: &Step| {
+            step.is_takeover() || matches!(step.fact, Fact::Resumed(..) | Fact::Switched(..) | Fact::Lost(_))
+        };
+        !workspace.is_watching() && self.steps.iter().any(is_reaction)
     }
 
     pub fn is_shown(&self, workspace: &Workspace) -> bool {

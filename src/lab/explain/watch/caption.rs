@@ -23,7 +23,7 @@ use crate::state::run::values::copies::{Held, KeyCopy};
 use crate::state::run::values::{Look, Loss, Values};
 
 /// `None` where the ordinary headline says more, as in the ticket shops.
-pub(crate) fn caption(run: &Run) -> Option<Status> {
+pub(super) fn caption(run: &Run) -> Option<Status> {
     let words = Words { run, values: values(run).filter(|_| !run.has_shops())? };
     if is_untouched_example(run) {
         return Some(Status { text: note(run).to_owned(), ..Status::default() });

@@ -7,6 +7,7 @@ use netsplit_sim::time::{Span, Time};
 use super::news::has_old_copy;
 use super::{Watch, values};
 use crate::explain::story::slow_motion::slow_motion_ms;
+use crate::explain::work::Work;
 use crate::state::run::Run;
 use crate::state::run::side::Side;
 use crate::state::workspace::Workspace;
@@ -54,21 +55,21 @@ impl Pace {
 
 impl Watch {
     /// The slow motion that the user's request asks for.
-    pub(crate) fn slow_request(&self, workspace: &Workspace) -> Option<f64> {
+    pub(super) fn slow_request(&self, workspace: &Workspace) -> Option<f64> {
         self.pace.as_ref().filter(|pace| pace.is_slow(workspace)).map(|pace| pace.ms_per_second)
     }
 
-    pub(crate) fn skip(&mut self) {
+    pub(super) fn skip(&mut self) {
         self.pace.iter_mut().for_each(|pace| pace.was_skipped = true);
     }
 
     /// The request whose response ends the next frame.
-    pub(crate) fn awaited(&self, run: &Run) -> Option<OpId> {
+    pub(super) fn awaited(&self, run: &Run) -> Option<OpId> {
         Some(request(run, self.pace.as_ref()?.awaited?)?.id)
     }
 
     /// Call it after each frame that has played.
-    pub(crate) fn pause_at_response(&mut self, workspace: &mut Workspace) {
+    pub(super) fn pause_at_response(&mut self, workspace: &mut Workspace) {
         let run = &workspace.runs[Side::A];
         let awaited = self.awaited(run).and_then(|op| run.operation(op));
         self.pace.take_if(|pace| awaited.is_none() && (pace.awaited.is_some() || !pace.is_slow(workspace)));

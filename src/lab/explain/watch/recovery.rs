@@ -1,7 +1,5 @@
 //! Tells how the watched key recovers from a fault: its steps in “What happened”, and the caption.
 
-use std::ops::Range;
-
 use netsplit_protocols::profile::recovery::Mechanism;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Operation;
@@ -36,15 +34,8 @@ impl Watch {
         })
     }
 
-    /// From the departure to the arrival of the next message that repairs a copy.
-    pub(crate) fn next_repair(&self, run: &Run) -> Option<Range<Time>> {
-        self.repairs(run)
-            .find(|(mark, _)| mark.at > run.session.now())
-            .map(|(mark, repair)| repair.sent..mark.at)
-    }
-
     /// The key's steps in the incident at the playhead. See [`Run::story_incidents`] for `since`.
-    pub(crate) fn steps(&self, run: &Run, since: Time) -> Vec<Step> {
+    pub(super) fn steps(&self, run: &Run, since: Time) -> Vec<Step> {
         let (Some(values), Some(start)) = (values(run), run.story_start(since)) else {
             return Vec::new();
         };
@@ -126,7 +117,7 @@ impl Watch {
     }
 
     /// The caption if the key's recovery is newer than the user's last request. A loss or a conflict matters more.
-    pub(crate) fn recovery_caption(&self, side: Side, run: &Run) -> Option<Status> {
+    pub(super) fn recovery_caption(&self, side: Side, run: &Run) -> Option<Status> {
         let values = values(run).filter(|_| side == Side::A && !run.has_shops())?;
         let (News::Failed(op) | News::Read(op) | News::Written(op)) = news(run, values)? else {
             return None;

@@ -18,6 +18,7 @@ mod unserved;
 mod violation;
 
 use netsplit_checkers::{Verdict, Witness};
+use netsplit_scenario::metrics::meters::Window;
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
@@ -29,7 +30,6 @@ use crate::state::run::causes::Subject;
 use crate::state::run::side::{PerSide, Side};
 use necessity::necessity;
 use symptom::Symptom;
-pub(crate) use violation::GUARANTEES;
 
 #[derive(Default)]
 pub struct Why {
@@ -58,6 +58,25 @@ pub(crate) fn meaning(subject: Subject) -> &'static str {
         Subject::OverwrittenWrite(_) => texts::OVERWRITTEN_MEANS,
         Subject::Unserved(_) => texts::UNSERVED_MEANS,
         Subject::Violation(_) | Subject::Shard(_) => texts::ASK_IN_THE_LAB,
+    }
+}
+
+/// The problem to explain for a request that was lost, failed or was stale. `None` for any other request, even a slow one.
+pub(crate) fn subject_of(run: &mut Run, op: OpId) -> Option<Subject> {
+    let is_doomed = run.writes_to_discard().is_some_and(|(_, writes)| writes.contains(&op));
+    let losses = run.session.lost_writes();
+    if is_doomed || losses.discarded.iter().any(|write| write.op == op) {
+        return Some(Subject::LostWrite(op));
+    }
+    if losses.overwritten.iter().any(|write| write.op == op) {
+        return Some(Subject::OverwrittenWrite(op));
+    }
+    let now = run.session.now();
+    let requests = run.session.requests(Window { from: Time::ZERO, to: now });
+    match requests.iter().find(|one| one.op == op)? {
+        request if !request.succeeded => Some(Subject::Unserved(op)),
+        request if request.versions_behind > Some(0) => Some(Subject::StaleRead(op)),
+        _ => None,
     }
 }
 

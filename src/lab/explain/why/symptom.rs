@@ -6,11 +6,12 @@ use netsplit_scenario::metrics::meters::is_forged;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::history::{CallKind, Operation};
-use netsplit_sim::ids::Key;
+
 use netsplit_sim::time::{Span, Time};
 
 use crate::state::run::causes::Subject;
 use crate::state::run::causes::unserved::is_unserved;
+use crate::state::run::values::Wanted;
 use crate::state::run::{Accuracy, Run};
 
 /// The most events of all replays for one answer, because the page waits for them.
@@ -83,7 +84,7 @@ impl Symptom {
             Subject::LostWrite(_) if session.lost_writes().discarded.iter().any(|one| one.op == op) => true,
             Subject::LostWrite(_) => {
                 let mut run = Run::of(session);
-                run.update(Key(0), Accuracy::Fast);
+                run.update(Wanted::FIRST_KEY, Accuracy::Fast);
                 run.writes_to_discard().is_some_and(|(_, writes)| writes.contains(&op))
             }
             Subject::Unserved(_) | Subject::Violation(_) | Subject::Shard(_) => is_unserved(&request, now),

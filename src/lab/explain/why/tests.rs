@@ -19,7 +19,6 @@ use crate::Lab;
 use crate::explain::finding::Finding;
 use crate::explain::finding::bars::Look;
 use crate::explain::finding::evidence::Necessity;
-use crate::explain::stepper::Start;
 use crate::explain::stepper::tests::{explanation, go_to_answer};
 use crate::results::status::tests::said;
 use crate::shell::To;
@@ -28,6 +27,7 @@ use crate::shell::tests::{lab, play_on, settle};
 use crate::state::page::emphasis::plain;
 use crate::state::run::causes::unserved::is_unserved;
 use crate::state::run::side::Side;
+use crate::state::views::Start;
 
 pub(crate) const SYNCHRONOUS: &str = r#"name = "primary-backup", acks = 2"#;
 pub(crate) const ASYNCHRONOUS: &str = r#"name = "primary-backup", acks = 0"#;
@@ -100,7 +100,7 @@ fn with_stale_reads() -> Lab {
 }
 
 fn explained(lab: &mut Lab, subject: Subject) -> Finding {
-    lab.apply(|lab| lab.explain.stepper.open(&mut lab.workspace, Side::A, subject));
+    lab.apply(|lab| crate::explain::stepper::open(&mut lab.workspace, Side::A, subject));
     settle(lab);
     explanation(lab).unwrap_or_else(|| panic!("{subject:?} has no explanation"))
 }
@@ -197,7 +197,7 @@ fn a_title_claims_a_violation_only_if_the_checker_finds_one() {
                 "seed {seed}, {op:?}"
             );
             claims[usize::from(claims_it)] += 1;
-            lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
+            lab.apply(|lab| lab.workspace.close_explanation());
             settle(&mut lab);
         }
     }
@@ -212,7 +212,7 @@ fn a_loss_is_blamed_on_the_cut_before_the_failover_and_on_the_old_primary_after_
         explained(&mut lab, Subject::LostWrite(doomed[0])).title,
         "Ada’s acknowledged write will be lost"
     );
-    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
+    lab.apply(|lab| lab.workspace.close_explanation());
     heal(&mut lab, 2_000);
     let lost = lab.run_mut(Side::A).session.lost_writes().discarded.clone();
     let first = explained(&mut lab, Subject::LostWrite(lost[0].op));
@@ -221,7 +221,7 @@ fn a_loss_is_blamed_on_the_cut_before_the_failover_and_on_the_old_primary_after_
         "{}",
         first.says
     );
-    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
+    lab.apply(|lab| lab.workspace.close_explanation());
     let last = explained(&mut lab, Subject::LostWrite(lost[lost.len() - 1].op));
     assert!(last.says.starts_with("The old primary, Ashburn, committed"), "{}", last.says);
     let bars = bars(&last);
@@ -238,22 +238,12 @@ fn an_unserved_write_names_what_it_waits_for() {
     isolate(&mut lab, TOKYO, 3_000);
     let (of_ada, of_chie) = (latest_unserved(&lab, "Ada"), latest_unserved(&lab, "Chie"));
     lab.apply(|lab| {
-        lab.explain.stepper.open_at(
-            &mut lab.workspace,
-            Side::A,
-            Some(Subject::Unserved(of_ada)),
-            Start::Here,
-        );
+        lab.workspace.open_steps(Side::A, Some(Subject::Unserved(of_ada)), Start::Here);
     });
     let why = explanation(&mut lab).expect("it is explained");
     assert_eq!(bars(&why)[2], "Ashburn waits for Tokyo");
     lab.apply(|lab| {
-        lab.explain.stepper.open_at(
-            &mut lab.workspace,
-            Side::A,
-            Some(Subject::Unserved(of_chie)),
-            Start::Here,
-        );
+        lab.workspace.open_steps(Side::A, Some(Subject::Unserved(of_chie)), Start::Here);
     });
     assert!(
         explanation(&mut lab)
@@ -315,9 +305,9 @@ fn the_panel_goes_to_the_moment_and_closing_it_returns() {
         (Some(lab.run(Side::A).session.now()), lab.clock().playing),
         (lab.run(Side::A).operation(op).and_then(|read| read.returned), false)
     );
-    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
+    lab.apply(|lab| lab.workspace.close_explanation());
     assert_eq!(
-        (lab.run(Side::A).session.seek_target(), lab.clock().playing, lab.explain.stepper.subject()),
+        (lab.run(Side::A).session.seek_target(), lab.clock().playing, lab.subject()),
         (now, true, None)
     );
 }
@@ -334,10 +324,10 @@ fn playing_scrubbing_or_a_change_closes_the_panel() {
         let mut lab = with_stale_reads();
         explained(&mut lab, Subject::Violation("linearizable"));
         lab.tick(16.0, &mut || true);
-        assert!(lab.explain.stepper.subject().is_some());
+        assert!(lab.subject().is_some());
         leave(&mut lab);
         lab.tick(16.0, &mut || true);
-        assert_eq!(lab.explain.stepper.subject(), None);
+        assert_eq!(lab.subject(), None);
     }
 }
 
@@ -347,10 +337,13 @@ fn in_a_comparison_the_panel_is_about_the_run_that_was_asked() {
     lab.start_comparison();
     settle(&mut lab);
     lab.dispatch(To::B, &|lab, side| {
-        lab.explain.stepper.open(&mut lab.workspace, side, Subject::Violation("linearizable"));
+        crate::explain::stepper::open(&mut lab.workspace, side, Subject::Violation("linearizable"));
     });
     settle(&mut lab);
-    assert_eq!((lab.explain.stepper.side(), explanation(&mut lab).is_some()), (Some(Side::B), true));
+    assert_eq!(
+        (lab.workspace.views.steps().map(|steps| steps.side), explanation(&mut lab).is_some()),
+        (Some(Side::B), true)
+    );
 }
 
 #[test]

@@ -18,7 +18,7 @@ use crate::state::run::Run;
 /// Only this many of a witness's last operations get a bar.
 const WITNESSED: usize = 4;
 
-pub(crate) const GUARANTEES: [(Promise, &str, &str); 13] = [
+const GUARANTEES: [(Promise, &str, &str); 13] = [
     (Promise::Linearizable, texts::LINEARIZABILITY_TITLE, texts::LINEARIZABILITY),
     (Promise::ReadYourWrites, texts::READ_YOUR_WRITES_TITLE, texts::READ_YOUR_WRITES),
     (Promise::MonotonicReads, texts::MONOTONIC_READS_TITLE, texts::MONOTONIC_READS),

@@ -3,16 +3,17 @@
 use netsplit_sim::ids::ClientId;
 
 use super::{Trouble, texts};
-use crate::state::run::Run;
+use crate::map::Map;
 use crate::state::run::account::clients::ClientState;
 use crate::state::run::time_scale::whole_percent;
 
 /// Such as `timed out`, `writes timed out` if its reads succeed, or `80% served`.
-pub(crate) fn label(run: &Run, client: ClientId, trouble: Trouble) -> String {
+pub(crate) fn label(map: Map<'_>, client: ClientId, trouble: Trouble) -> String {
+    let run = map.run;
     let ClientState { reads, writes, .. } = run.account.clients[client.index()];
     let label = match trouble {
         _ if trouble.is_unserved() && !reads.is_blocked() && !writes.is_blocked() => {
-            return texts::served(whole_percent(served(run, client)));
+            return texts::served(whole_percent(served(map, client)));
         }
         Trouble::TimedOut(_) => texts::TIMED_OUT.to_owned(),
         Trouble::Refused(_) => texts::REFUSED.to_owned(),
@@ -32,11 +33,11 @@ pub(crate) fn label(run: &Run, client: ClientId, trouble: Trouble) -> String {
 }
 
 /// The client's part of the availability meter.
-fn served(run: &Run, client: ClientId) -> f64 {
-    let shows_load = !run.is_guided && run.load_view.asked.unwrap_or_else(|| run.is_about_load());
+fn served(map: Map<'_>, client: ClientId) -> f64 {
+    let run = map.run;
     let of_rate = run.account.served_rates.get(client.index()).copied().flatten();
     // The failure that makes the card red may be older than the window of the rates.
-    of_rate.filter(|served| shows_load && *served < 1.0).unwrap_or_else(|| {
+    of_rate.filter(|served| map.workspace.is_about_load() && *served < 1.0).unwrap_or_else(|| {
         let own = run.account.reading.only(&[client]);
         own.weighted_availability(&run.session.scenario().clients, None).map_or(0.0, |served| served.value)
     })

@@ -108,7 +108,7 @@ fn synchronous_writes_stay_uncommitted_on_the_primary_and_the_backup_alike() {
     assert_eq!(
         lab.map(Side::A)
             .client_trouble(ClientId(0))
-            .map(|trouble| client_label(lab.run(Side::A), ClientId(0), trouble))
+            .map(|trouble| client_label(lab.map(Side::A), ClientId(0), trouble))
             .as_deref(),
         Some("writes waiting 3 s")
     );
@@ -162,7 +162,7 @@ fn an_old_primary_diverges_and_its_client_loses_those_writes() {
     let of_ada = lost.filter(|lost| operations[lost.op.index()].client == ClientId(0)).count();
     assert_eq!(
         lab.map(Side::A).client_trouble(ClientId(0)).map(|trouble| client_label(
-            lab.run(Side::A),
+            lab.map(Side::A),
             ClientId(0),
             trouble
         )),

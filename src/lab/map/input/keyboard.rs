@@ -52,7 +52,12 @@ impl MapState {
         }
     }
 
-    fn escape(&mut self, workspace: &mut Workspace) {
+    /// Whether the user is in the middle of a gesture that Escape cancels.
+    pub(crate) fn has_gesture(&self) -> bool {
+        self.grabbed || self.is_dragging_chip() || self.is_cutting()
+    }
+
+    pub(crate) fn escape(&mut self, workspace: &mut Workspace) {
         if self.menu.is_some() {
             self.close_menu(workspace);
         } else if self.is_dragging_chip() || self.is_cutting() {

@@ -66,7 +66,7 @@ impl MapState {
         }
     }
 
-    fn clear_selection(&self, workspace: &mut Workspace) {
+    pub(crate) fn clear_selection(&self, workspace: &mut Workspace) {
         let run = &mut workspace.runs[self.side];
         run.selected = None;
         run.pointed.select_key(None);

@@ -12,6 +12,7 @@ use crate::state::geometry::{Point, Rect};
 use crate::state::page::panels::Panel;
 use crate::state::run::projection::unproject;
 use crate::state::run::selection::{Selected, Target};
+use crate::state::views;
 use crate::state::workspace::Workspace;
 use crate::state::workspace::clock::Clock;
 
@@ -186,7 +187,7 @@ impl Map<'_> {
     /// A click on a selected client opens its menu. So does a click on a shop's customer, because buying is the point there.
     fn follows_on_click(&self, client: ClientId) -> bool {
         let (run, operations) = (self.run, &self.run.session.cluster().history().operations);
-        self.workspace.can_follow_requests()
+        self.workspace.can_show(views::Kind::Request)
             && !(run.has_shops() || self.workspace.page.is_open(Panel::NODE_STATE))
             && run.selected_endpoint() != Some(client.into())
             && operations.iter().any(|operation| operation.client == client)

@@ -89,7 +89,7 @@ impl Map<'_> {
         let members = self.run.placed().members(site);
         let first = *members.first()?;
         let mut alike = members.iter().filter(|one| one.node().is_some() == first.node().is_some());
-        self.run.side_of(first).filter(|side| alike.all(|one| self.run.side_of(*one) == Some(*side)))
+        self.side_of(first).filter(|side| alike.all(|one| self.side_of(*one) == Some(*side)))
     }
 
     /// Whether a cable or a client's link is one of those that the cross of a partition replaces.
@@ -97,7 +97,7 @@ impl Map<'_> {
         let side = |end| self.side_of_site(self.card_of(end)?);
         let is_of_client = self.run.sides.clients.contains(&b) && self.shows_world();
         (is_of_client || self.is_cable(a, b))
-            && self.run.side_of(a) != self.run.side_of(b)
+            && self.side_of(a) != self.side_of(b)
             && side(a).and(side(b)).is_some()
             && (is_of_client || self.has_many_cables())
             && self.run.viewpoint.is_none()
@@ -233,7 +233,7 @@ impl Map<'_> {
     fn separated_by(&self, a: Endpoint, b: Endpoint) -> [Vec<Endpoint>; 2] {
         let (mut ends, page) = (self.at_ends(a, b), &self.workspace.page);
         let is_only = self.is_cable(a, b) && self.shows_world() && self.sites_with_nodes() == 2;
-        if is_only && !page.route.is_chapter() && page.assignment().is_none() {
+        if is_only && page.allowed().details && page.assignment().is_none() {
             for client in self.run.frame.clients.iter().map(|client| Endpoint::from(client.id)) {
                 let distance = |end| Some(self.centre_of(client)?.distance(self.centre_of(end)?));
                 if distance(a).is_some() && !ends.iter().any(|end| end.contains(&client)) {

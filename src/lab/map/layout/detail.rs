@@ -170,7 +170,7 @@ impl Map<'_> {
         let is_too_low = sites == 0 && nodes > 2 && state.size.height < LOWEST_FOR_CARDS;
         let needs_room_for_arrows = self.run.is_watched && sites > MOST_WATCHED_AS_CARDS;
         // Cards would have to leave their places, and the scene asks the reader to drag one closer.
-        let needs_true_places = self.run.is_guided_with_shops() && self.has_slim_cards();
+        let needs_true_places = self.is_shop_scene() && self.has_slim_cards();
         let detail = if !is_too_low
             && !needs_true_places
             && !needs_room_for_arrows

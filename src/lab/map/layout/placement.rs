@@ -225,7 +225,7 @@ impl Map<'_> {
     fn controls_corner(&self) -> Size {
         let corner = CONTROLS[usize::from(self.state.size.width < NARROW)];
         let is_on_map = !self.run.is_watched && !self.workspace.runs.is_comparing();
-        if self.workspace.page.route.is_lab() && is_on_map { corner } else { Size::default() }
+        if self.workspace.page.allowed().panels && is_on_map { corner } else { Size::default() }
     }
 
     fn put_on_cards(&self, points: &mut [Point]) -> Vec<SiteCard> {

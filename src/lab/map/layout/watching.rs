@@ -31,7 +31,7 @@ impl Map<'_> {
     pub fn has_client_cards(&self) -> bool {
         let (run, frame) = (self.run, &self.run.frame);
         run.is_watched
-            && !run.is_guided_with_shops()
+            && !self.is_shop_scene()
             && self.state.size.width >= NARROWEST_FOR_CARDS
             && frame.clients.iter().filter(|client| run.is_client_shown(client.id)).count() <= MOST_CARDS
             && frame.nodes.len() <= MOST_NODES_WITH_CARDS
@@ -40,7 +40,7 @@ impl Map<'_> {
     }
 
     pub fn has_client_rows(&self) -> bool {
-        self.run.is_watched && !self.has_client_cards() && !self.run.is_guided_with_shops()
+        self.run.is_watched && !self.has_client_cards() && !self.is_shop_scene()
     }
 
     /// Whether a watched map is so narrow that its nodes need slimmer cards.

@@ -40,7 +40,7 @@ impl Map<'_> {
     fn with_home_clients(&self, endpoint: Endpoint) -> Vec<Endpoint> {
         let (run, page) = (self.run, &self.workspace.page);
         // Scenes and assignments are written for the `isolate` step.
-        if page.route.is_chapter() || page.assignment().is_some() {
+        if !page.allowed().details || page.assignment().is_some() {
             return vec![endpoint];
         }
         let clients = run.frame.clients.iter().zip(&run.session.setup().clients);

@@ -70,7 +70,7 @@ impl Map<'_> {
         let Some(shards) = self.run.shards() else { return Vec::new() };
         let item = |name, text, hint, change| Item::new(name, text, hint, Action::Reshape(change));
         // “Remove” picks the usual way of leaving.
-        let rare = |item| Item { is_under_more: !self.run.is_guided, ..item };
+        let rare = |item| Item { is_under_more: self.has_details(), ..item };
         let leave = || rare(item("leave", texts::LEAVE, texts::LEAVE_HINT, Reshape::Leave(node)));
         let remove = texts::REMOVE_HINT;
         match self.run.frame.nodes[node.index()].status {

@@ -91,7 +91,7 @@ impl Map<'_> {
     /// The name of a target that can be renamed. Guided scenes refer to their names, so those are fixed.
     pub fn name_of(&self, target: Target) -> Option<&str> {
         match target {
-            _ if !self.workspace.page.route.is_lab() => None,
+            _ if !self.workspace.page.allowed().panels => None,
             Target::Endpoint(one)
                 if one.node().is_some() && self.workspace.page.forbids(Permission::NodeCount) =>
             {

@@ -211,7 +211,7 @@ impl<'a> Marks<'a> {
             Some(state) => (map.state_label(node, state).to_owned(), map.state_description(node, state)),
             None => Default::default(),
         };
-        let has_role = node.status != Status::Down && !map.run.is_guided && !map.run.has_shops();
+        let has_role = node.status != Status::Down && map.has_details() && !map.run.has_shops();
         let badge = match script_label(map.run, node.id) {
             _ if !has_role => String::new(),
             Some(label) => shortened(label),
@@ -317,14 +317,12 @@ impl<'a> Marks<'a> {
         let fallback = map.fallback_node(client.id);
         let label = match trouble {
             // The scene's caption says that it is stale, and a phone has no room for that.
-            Some(Trouble::Stale(_)) if map.run.is_guided_with_shops() && map.has_slim_cards() => saw.clone(),
+            Some(Trouble::Stale(_)) if map.is_shop_scene() && map.has_slim_cards() => saw.clone(),
             // The response about the seat is the point of that run.
             Some(Trouble::Stale(_)) if map.run.is_from_scene() && self.has_read_last(client.id) => {
                 texts::stale(&saw)
             }
-            // A trend is about how often that happens.
-            Some(Trouble::Stale(_)) if let Some(share) = map.stale_share(client.id) => share,
-            Some(trouble) => health::client_label(map.run, client.id, trouble),
+            Some(trouble) => health::client_label(map, client.id, trouble),
             None if self.shows_values => saw.clone(),
             // Among tiles, the route has its own line.
             None if map.tile_plan().is_some() => String::new(),
@@ -336,7 +334,7 @@ impl<'a> Marks<'a> {
                 map.run.node_name(fallback.unwrap_or(client.home)),
             )[..],
             &latency.iter().map(|one| one.spoken()).collect::<Vec<_>>().join(", "),
-            &trouble.map(|trouble| health::client_label(map.run, client.id, trouble)).unwrap_or_default(),
+            &trouble.map(|trouble| health::client_label(map, client.id, trouble)).unwrap_or_default(),
             &if saw.is_empty() { saw } else { texts::last(saw) },
         ];
         let endpoint = self.endpoint(client.id.into(), joined(&spoken, ", "));
@@ -366,7 +364,7 @@ impl<'a> Marks<'a> {
             has_cache: map.run.has_cache(client.id),
             button: values
                 .as_ref()
-                .filter(|_| map.run.is_guided_with_shops())
+                .filter(|_| map.is_shop_scene())
                 .and_then(|values| values.buttons.first().cloned()),
             card: values.filter(|_| map.has_client_cards()),
             tiles: Vec::new(),

@@ -19,10 +19,10 @@ pub struct PartitionRegions {
 pub(super) fn lands(map: Map<'_>) -> PartitionRegions {
     let (run, layout) = (map.run, map.layout());
     let mut owners: Vec<(Option<u8>, Point)> = Vec::new();
-    let owner = |one: Endpoint| (run.side_of(one), map.point_of(one));
+    let owner = |one: Endpoint| (map.side_of(one), map.point_of(one));
     let nodes =
         run.frame.nodes.iter().map(|node| Endpoint::from(node.id)).filter(|node| run.is_present(*node));
-    if nodes.clone().all(|node| run.side_of(node).is_none()) {
+    if nodes.clone().all(|node| map.side_of(node).is_none()) {
         return PartitionRegions::default();
     }
     owners.extend(nodes.filter(|node| map.card_of(*node).is_none() && !map.is_crowded()).map(owner));

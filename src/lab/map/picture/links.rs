@@ -95,7 +95,7 @@ pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
         let mut limit = limit_mark(map, trip, &marks, place, &taken);
         let mark = &mut marks[place];
         // A scene's meter has the time.
-        if map.run.is_guided && trip.is_replication {
+        if !map.has_details() && trip.is_replication {
             (limit.area, mark.label) = (None, Some((limit.anchor, texts::FARTHEST_COPY.to_owned())));
         }
         mark.spoken.push_str(texts::LIMITS_WRITES);
@@ -186,7 +186,7 @@ fn mark(
             (texts::measured(&round_trip), texts::LINK_IS_UP.to_owned())
         }
         // A guided scene has no highlighted round trip whose label would explain the times.
-        Cut::No if !is_cable && (lit || map.run.is_guided) => {
+        Cut::No if !is_cable && (lit || !map.has_details()) => {
             (texts::length_and_trip(&length, &round_trip), texts::LINK_IS_UP.to_owned())
         }
         Cut::No => (round_trip.clone(), texts::LINK_IS_UP.to_owned()),
@@ -216,8 +216,7 @@ fn mark(
         is_partly_cut: cut_count > 0,
         is_partition: map.is_partition_cross(a, b),
         delay: None,
-        label: (is_labelled && (cut != Cut::No || !map.run.is_guided_with_shops()))
-            .then(|| (curve.at(0.5), label)),
+        label: (is_labelled && (cut != Cut::No || !map.is_shop_scene())).then(|| (curve.at(0.5), label)),
         limit: None,
         lit,
         is_in_use: is_used && !map.run.has_heavy_load() || is_second,
@@ -316,7 +315,7 @@ fn label(marks: &mut [LinkMark], map: Map<'_>, mut taken: Vec<Rect>) {
             half_height: LABEL.1,
             must: marks[i].lit && is_moving && !marks[i].is_cable
                 || marks[i].is_partly_cut
-                || marks[i].limit.is_some() && map.run.is_guided
+                || marks[i].limit.is_some() && !map.has_details()
                 || short && marks[i].delay.is_some()
                 || marks[i].is_cable && marks[i].cut != Cut::No && marks[i].cross.is_none(),
         };

@@ -229,24 +229,15 @@ impl Map<'_> {
         (worst < Consequence::Stale || is_stale) && !self.hides_results() && !self.state.is_dragging()
     }
 
-    /// Such as `1 in 10 stale`, of a client's recent reads. `None` unless the column has a trend.
-    fn stale_share(&self, client: ClientId) -> Option<String> {
-        let fresh = self.has_trend.then(|| self.run.account.reading.only(&[client]).fresh_reads())??;
-        let one_in = libm::round(1.0 / (1.0 - fresh.value));
-        one_in.is_finite().then(|| {
-            if one_in < 2.0 { texts::MOSTLY_STALE.to_owned() } else { texts::one_in_stale(one_in as u32) }
-        })
-    }
-
     pub(crate) fn link_marks(&self) -> Vec<LinkMark> {
         // In a guided scene the limiting round trip would give away the answer. Values need its room.
         let is_plain =
-            self.hides_results() || self.run.is_guided || self.shows_requests() || self.state.is_still;
+            self.hides_results() || !self.has_details() || self.shows_requests() || self.state.is_still;
         // Its time would be a third number beside the two of the table.
-        let has_table = self.has_table && !self.state.is_dragging();
+        let has_table = self.workspace.compares_designs() && !self.state.is_dragging();
         links::links(
             *self,
-            self.workspace.page.restrictions.scene.shows_limit
+            self.workspace.page.hosting.scene().is_some_and(|scene| scene.shows_limit)
                 || !is_plain && !has_table && !self.has_problem(),
         )
     }
@@ -290,9 +281,7 @@ fn draw(map: Map<'_>, latencies: &[Vec<ClientLatency>]) -> MapPicture {
         && frame.clients.iter().any(|one| map.run.site_of(one.id.into()) == dragged_site);
     // No single node knows this. Outside guided scenes the headline explains it.
     // The cards of sites reach the top of the map, and show the nodes' states themselves.
-    let leaderless = frame
-        .leaderless
-        .filter(|_| sees_all && map.workspace.page.route.is_chapter() && !map.run.has_sites());
+    let leaderless = frame.leaderless.filter(|_| sees_all && !map.has_details() && !map.run.has_sites());
     let links = map.link_marks();
     MapPicture {
         key_space: None,

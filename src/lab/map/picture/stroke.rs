@@ -34,7 +34,7 @@ pub struct StrokeMark {
 pub(super) fn add(map: Map<'_>, picture: &mut MapPicture) {
     let (page, mark) = (&map.workspace.page, &mut picture.stroke);
     mark.is_allowed =
-        !map.run.is_locked(Lock::Faults) && !page.forbids(Permission::Faults) && page.allows_gestures();
+        !map.run.is_locked(Lock::Faults) && !page.forbids(Permission::Faults) && page.allowed().gestures;
     (mark.drawn, mark.shown) = (map.stroke(), map.state.shown_stroke.map(|(stroke, _)| stroke));
     let Some((Stroke { from, to }, sides)) = mark.drawn.and_then(|one| Some((one, map.sides_of(one)?)))
     else {

@@ -57,7 +57,7 @@ impl ChainArrow {
 impl Map<'_> {
     /// How many columns of the summary are shown. A scene shows none, just as it leaves out the roles.
     pub(crate) fn summary_columns(&self) -> usize {
-        let first = self.run.frame.nodes.first().filter(|_| !self.run.is_guided && !self.run.has_shops());
+        let first = self.run.frame.nodes.first().filter(|_| self.has_details() && !self.run.has_shops());
         first.map_or(0, |node| node.replica.summary.len())
     }
 

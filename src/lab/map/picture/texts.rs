@@ -100,8 +100,6 @@ texts! {
     HAS_WRITTEN = "wrote";
     ADDED = "added";
     REMOVED = "removed";
-    one_in_stale(reads) = "1\u{a0}in\u{a0}{reads} stale";
-    MOSTLY_STALE = "mostly stale";
     CACHE_IS_EMPTY = "cache is empty";
     seconds(time) = "{time} s";
     overwrote(kept, lost) = "{kept} overwrote {lost}";

@@ -19,7 +19,6 @@ use crate::map::Map;
 use crate::map::health::ReplicaState;
 use crate::state::geometry::{Point, Rect};
 use crate::state::on_demand::Opaque;
-use crate::state::run::Run;
 
 /// The most operations that are searched for a client's latest requests.
 const LOOK_BACK: usize = 200;
@@ -51,9 +50,9 @@ impl<'a> TileSource<'a> {
         let places = [run.pointed.shard, run.pointed.chosen].into_iter().flatten();
         let mut highlight = Highlight {
             shards: places.filter_map(|key| Some(shards.holder(key)?.place)).collect(),
-            dims_others: run.pointed.chosen.is_some() || run.lit_shards().is_some(),
+            dims_others: run.pointed.chosen.is_some() || map.workspace.views.lit_shards(run).is_some(),
         };
-        highlight.shards.extend(run.lit_shards().unwrap_or_default());
+        highlight.shards.extend(map.workspace.views.lit_shards(run).unwrap_or_default());
         let moves =
             || if tells_all { Cow::Borrowed(&run.moves) } else { Cow::Owned(run.moves.without_change()) };
         Some(Self {
@@ -97,7 +96,7 @@ impl<'a> TileSource<'a> {
             is_selected: run.selected_node() == Some(node.id),
             mark: state.map(mark),
             state: state.map_or_else(String::new, brief_state),
-            role_in_request: role_in_request(run, node.id),
+            role_in_request: role_in_request(self.map, node.id),
             is_standby: !self.shards.map.nodes.contains(&node.id),
             controller: node
                 .replica
@@ -253,13 +252,13 @@ impl Map<'_> {
 /// A node without a tile shows its load if it has a row for it, and otherwise only while that is worth noticing.
 pub(super) fn notable_load(map: Map<'_>, node: &NodeFrame) -> Option<NodeLoad> {
     const NOTABLE: f64 = 0.5;
-    let is_shown = node.status == Status::Up && !map.hides_load() && !map.run.is_guided && !map.is_tiled();
+    let is_shown = node.status == Status::Up && !map.hides_load() && map.has_details() && !map.is_tiled();
     let load = map.run.load.nodes.get(node.id.index());
     let least = if map.state.has_load_rows { 0.0 } else { NOTABLE };
     load.filter(|load| is_shown && load.busy.is_some_and(|busy| busy >= least || load.refused > 0.0)).cloned()
 }
 
 /// A word for what a node did in the followed request, such as “forwards”. Its tile shows it as a note.
-pub(crate) fn role_in_request(run: &Run, node: NodeId) -> Option<&'static str> {
-    run.spotlight.as_ref()?.roles.iter().find(|(other, _)| *other == node).map(|(_, role)| *role)
+pub(crate) fn role_in_request(map: Map<'_>, node: NodeId) -> Option<&'static str> {
+    map.workspace.views.spotlight()?.roles.iter().find(|(other, _)| *other == node).map(|(_, role)| *role)
 }

@@ -23,7 +23,7 @@ pub struct ToleranceNote {
 pub(super) fn note(map: Map<'_>, taken: impl FnOnce() -> Vec<Rect>) -> Option<ToleranceNote> {
     let nodes = &map.run.frame.nodes;
     // No node knows which others lie, and a scene or a class has to work out the limit for itself.
-    let is_shown = map.run.viewpoint.is_none() && !map.run.is_guided && !map.hides_results();
+    let is_shown = map.run.viewpoint.is_none() && map.has_details() && !map.hides_results();
     let limit = nodes.first()?.replica.byzantine_limit.filter(|_| is_shown)?;
     let tolerated = limit.tolerated(nodes.len() as u16);
     let liars = nodes.iter().filter(|node| node.lie.is_some()).count() as u16;

@@ -181,7 +181,7 @@ impl<'a> Map<'a> {
                 _ => texts::seat_is(run.shown_key(values.history.key), &seat.text),
             },
             // A scene asks which of the two values a merge keeps, which depends on when they were written.
-            _ if label == texts::IN_CONFLICT && run.is_guided => {
+            _ if label == texts::IN_CONFLICT && !self.has_details() => {
                 texts::written_at(units::ms(run.operation(copy.op?)?.invoked.as_ms()))
             }
             _ => label.to_owned(),
@@ -219,12 +219,12 @@ impl<'a> Map<'a> {
         };
         let results: Vec<_> = before.into_iter().chain(last).map(result).collect();
         let looks = || results.iter().flat_map(|(_, tiles)| tiles).map(|tile| tile.look);
-        let (mut buttons, scene) = (buttons(run, values, client), &self.workspace.page.restrictions.scene);
+        let (mut buttons, scene) = (buttons(run, values, client), self.workspace.page.hosting.scene());
         buttons.retain(|(_, call)| {
-            !run.is_guided || scene.allows_gestures || scene.requests.contains(&(client, *call))
+            scene.is_none_or(|scene| scene.allows_gestures || scene.requests.contains(&(client, *call)))
         });
         // A scene may ask for a write of a particular value.
-        buttons.extend(scene.requests.iter().filter_map(|&(asked, call)| {
+        buttons.extend(scene.iter().flat_map(|scene| &scene.requests).filter_map(|&(asked, call)| {
             let value = call.writes().filter(|value| asked == client && *value != Value::FRESH)?;
             Some((texts::write_value(value.0), call))
         }));

@@ -32,7 +32,7 @@ use crate::state::run::Run;
 use crate::state::run::account::windows::Windows;
 use crate::state::run::causes::Subject;
 use crate::state::run::side::{PerSide, Side};
-use crate::state::workspace::clock::Clock;
+use crate::state::workspace::Workspace;
 use crate::state::workspace::runs::Runs;
 use clients::Clients;
 use numbers::{Count, Headline, Kind, Tone};
@@ -232,12 +232,13 @@ impl Meters {
     /// `estimate_ms` is the write latency that a drag in progress predicts.
     pub(crate) fn view(
         &mut self,
-        runs: &mut Runs,
-        clock: &Clock,
+        workspace: &mut Workspace,
         estimate_ms: Option<f64>,
         conflicts: &PerSide<Vec<Key>>,
-        shows_load: bool,
+        with_throughput: bool,
     ) -> MetersView {
+        let is_about_load = workspace.is_about_load();
+        let Workspace { runs, clock, .. } = workspace;
         let (a, is_comparing) = (&runs[Side::A], runs.is_comparing());
         let (span, now) = (a.axis_span, a.session.now());
         let (windows, axis) = (a.account.windows, timeline::axis(&a.session, span));
@@ -251,8 +252,9 @@ impl Meters {
             flags.extend(timeline::election_flags(run, axis, is_comparing.then_some(side)));
             let mut own = [Kind::Consistency, Kind::Availability]
                 .map(|kind| numbers::headline(kind, &source, &run.session.scenario().clients));
-            bases[side] =
-                code.filter(|_| shows_load).and_then(|code| (code.remeasure)(&mut own[1], run, side, &rates));
+            bases[side] = code
+                .filter(|_| is_about_load)
+                .and_then(|code| (code.remeasure)(&mut own[1], run, side, &rates));
             headlines.push(own);
             sources.push(source);
         }
@@ -297,8 +299,9 @@ impl Meters {
         // The ring has no letters that the rows could refer to.
         let is_by_client = self.is_by_client.unwrap_or_else(|| runs[Side::A].shows_ring());
         let by_shard = code.and_then(|code| (code.by_shard)(runs, axis, &bases, is_by_client));
-        let throughput =
-            code.filter(|_| shows_load).map(|code| (code.throughput)(runs, &sources, &rates, axis, &flags));
+        let throughput = code
+            .filter(|_| with_throughput)
+            .map(|code| (code.throughput)(runs, &sources, &rates, axis, &flags));
         let counts: Vec<Count> = sources.into_iter().flat_map(|source| source.counts).collect();
         let spoken = self.speech.follow(
             &meters,

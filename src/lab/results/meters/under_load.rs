@@ -1,4 +1,4 @@
-//! The availability meter beside the throughput meter, where it is the fraction of the offered rate that is
+//! The availability meter of a run that is about the load, where it is the fraction of the offered rate that is
 //! served in time.
 //!
 //! The usual availability counts a refused request only once it is overdue, so it would lag behind the rates.

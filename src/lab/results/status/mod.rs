@@ -32,6 +32,7 @@ use crate::map::layout::cables::ALL_CABLES;
 use crate::results::status::faults::crashed_nodes;
 use crate::state::examples;
 use crate::state::page::emphasis::{Screens, for_screen, lead, plain};
+use crate::state::page::suffix::Suffix;
 use crate::state::run::Run;
 use crate::state::run::account::Consequence;
 use crate::state::run::causes::cause::Cause;
@@ -118,7 +119,6 @@ pub(crate) fn status(
     workspace: &mut Workspace,
     side: Side,
     map: &MapState,
-    has_table: bool,
     election: Option<String>,
 ) -> Option<Status> {
     if !workspace.shows_results(side) {
@@ -127,7 +127,7 @@ pub(crate) fn status(
     if workspace.runs[side].script_error().is_some() {
         return Some(Status::new(Tone::Failed, texts::SCRIPT_HAS_FAILED));
     }
-    let present = present(workspace, side, map, has_table, election);
+    let present = present(workspace, side, map, election);
     let run = &workspace.runs[side];
     let damage = damage::status(run);
     let why = damage.as_ref().unwrap_or(&present).why;
@@ -168,13 +168,7 @@ fn with_present(mut damage: Status, problem: Option<String>, present: Status) ->
 }
 
 /// The state of the service, apart from any damage.
-fn present(
-    workspace: &mut Workspace,
-    side: Side,
-    map: &MapState,
-    has_table: bool,
-    election: Option<String>,
-) -> Status {
+fn present(workspace: &mut Workspace, side: Side, map: &MapState, election: Option<String>) -> Status {
     let (run, code) = (&workspace.runs[side], SHARDING.get());
     let (worst, faults) = (run.account.present(), Faults::now(run));
     let (problem, stale) =
@@ -209,8 +203,10 @@ fn present(
         _ => at_risk().or(two_leaders).or_else(|| faults::under_fault(run, &faults)),
     });
     let joining = membership::sentence(run).map(|text| Status::new(Tone::Plain, text));
-    let load =
-        workspace.shows_load().then(|| load::status(&mut workspace.runs[side], trouble.as_ref())).flatten();
+    let load = workspace
+        .is_about_load()
+        .then(|| load::status(&mut workspace.runs[side], trouble.as_ref()))
+        .flatten();
     let trouble = load.map(|load| load.and(&who)).or(trouble);
     match (trouble, joining) {
         (Some(trouble), joining) if is_urgent => trouble.over(joining),
@@ -219,15 +215,16 @@ fn present(
             let is_after_drag = map.read(workspace).recent_drag().is_some();
             match pause::status(&mut workspace.runs[side]).filter(|_| !is_after_drag) {
                 Some(pause) => pause.over(trouble),
-                None => trouble.unwrap_or_else(|| without_trouble(workspace, side, map, has_table)),
+                None => trouble.unwrap_or_else(|| without_trouble(workspace, side, map)),
             }
         }
     }
 }
 
-fn without_trouble(workspace: &Workspace, side: Side, map: &MapState, has_table: bool) -> Status {
+fn without_trouble(workspace: &Workspace, side: Side, map: &MapState) -> Status {
+    let compares_designs = workspace.compares_designs();
     let (run, map, code) = (&workspace.runs[side], map.read(workspace), SHARDING.get());
-    if let Some(invitation) = invitation(workspace).filter(|_| map.drag().is_none() && !has_table) {
+    if let Some(invitation) = invitation(workspace).filter(|_| map.drag().is_none() && !compares_designs) {
         return match code.and_then(|code| (code.scans)(run)) {
             Some(scans) => Status::new(Tone::Plain, scans).and(&invitation.text),
             None => invitation,
@@ -235,7 +232,9 @@ fn without_trouble(workspace: &Workspace, side: Side, map: &MapState, has_table:
     }
     let context = match map.recent_drag() {
         Some(_) => Context::Drag,
-        None if has_table && run.incident().start().is_none() && run.axis_span.is_some() => Context::Table,
+        None if compares_designs && run.incident().start().is_none() && run.axis_span.is_some() => {
+            Context::Table
+        }
         None => Context::Nothing,
     };
     let steady = || steady::steady_state(run, context, &map.recent_writes());
@@ -273,6 +272,12 @@ pub fn long_note(workspace: &Workspace) -> Option<&str> {
     // An overload, a trend or a year takes the headline from the start.
     let longest = if is_bounded(run.session.scenario()) || is_experiment { 0 } else { SHORT_NOTE };
     Some(note(run)).filter(|note| is_shown && note.chars().count() > longest)
+}
+
+/// False while the control that an experiment's instruction refers to is absent.
+pub fn note_applies(workspace: &Workspace) -> bool {
+    let experiment = examples::experiments::of(workspace.runs[Side::A].session.scenario());
+    experiment.is_none_or(|one| workspace.has_controls_of(&Suffix(one.view.to_owned())))
 }
 
 /// Whether the result column offers to heal every link.

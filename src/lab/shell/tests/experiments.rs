@@ -53,7 +53,7 @@ fn last_seconds(lab: &mut Lab) -> Reading {
 }
 
 fn caption(lab: &mut Lab) -> String {
-    plain(&status(&mut lab.workspace, Side::A, &lab.maps[Side::A], false, None).unwrap().text)
+    plain(&status(&mut lab.workspace, Side::A, &lab.maps[Side::A], None).unwrap().text)
 }
 
 #[test]
@@ -278,6 +278,6 @@ fn a_hot_key_stays_hot_and_marked_after_hashing() {
         assert!(aside.contains("key, k1,"), "{scheme}: {aside}");
     }
     ring::show(&mut lab.workspace, Side::A, true);
-    let ring = ring::ring(lab.run(Side::A), true, Size { width: 560.0, height: 420.0 }).unwrap();
+    let ring = ring::ring(&lab.workspace, Side::A, Size { width: 560.0, height: 420.0 }).unwrap();
     assert!(matches!(ring.walk, Some((Key(0), ..))));
 }

@@ -16,11 +16,13 @@ use super::{page, play_on};
 use crate::Lab;
 use crate::compare::trade::table::Row;
 use crate::compare::trade::tests::{press, try_remedies};
+use crate::compare::year::Year;
 use crate::design::setup::headline::{self, Phrase};
 use crate::results::status::result::Headline;
 use crate::state::examples::experiments;
 use crate::state::page::emphasis::plain;
 use crate::state::run::side::Side;
+use crate::state::views::Kind;
 
 fn items<'a>(tree: &'a Tree, name: &str) -> &'a [Tree] {
     if let Some(Value::List(items)) = field(tree, name) { items } else { &[] }
@@ -43,13 +45,13 @@ fn perform(lab: &mut Lab, gesture: &str) {
     let (find, number) = (|name: &str| names.find(name).unwrap(), |text: &str| text.parse::<f64>().unwrap());
     let action = match gesture.split(' ').collect::<Vec<_>>()[..] {
         ["slide", label] => {
-            let stops = lab.compare.pin.trend(lab.run(Side::A)).unwrap().stops;
+            let stops = lab.trend().unwrap().stops;
             let position = stops.iter().find(|stop| stop.label.replace(',', "") == label).unwrap().position;
             return lab.apply(|lab| lab.move_pin(&position.to_string()));
         }
         ["sharding", id] => return choose(lab, Phrase::Sharding, id),
         ["nodes", count] => return choose(lab, Phrase::Nodes, count),
-        ["longer"] => return lab.apply(|lab| lab.compare.year.accept(&mut lab.workspace)),
+        ["longer"] => return lab.apply(|lab| lab.with_work(Year::accept)),
         ["offer"] => return press(lab),
         ["isolate", site] => Action::Site(names.find_site(site).unwrap(), SiteAction::CutOff),
         ["crash", node] => Action::Crash(find(node).node().unwrap()),
@@ -71,7 +73,7 @@ fn perform(lab: &mut Lab, gesture: &str) {
 fn figure(lab: &Lab, Measure { name, beat }: &Measure) -> Option<f64> {
     let (run, id) = (lab.run(Side::A), name.replace('_', "-").replace("writes-up", "writes-down"));
     if let Some(value) = beat.strip_prefix('v') {
-        let trend = lab.compare.pin.trend(run)?;
+        let trend = lab.trend()?;
         let is_it = |label: &str| {
             [1.0, 1_000.0].iter().any(|unit| {
                 label.replace(',', "").parse::<f64>().is_ok_and(|own| Ok(own * unit) == value.parse())
@@ -80,8 +82,9 @@ fn figure(lab: &Lab, Measure { name, beat }: &Measure) -> Option<f64> {
         let stop = trend.stops.iter().position(|stop| is_it(&stop.label))?;
         return Some(trend.plots.iter().find(|plot| plot.id == id)?.points[stop].as_ref()?.0);
     }
-    let of_year = lab.compare.year.table(&lab.workspace).map(|table| vec![table.writes]);
-    let rows: Option<Vec<Row>> = of_year.or_else(|| Some(lab.compare.trade.table(run)?.rows));
+    let of_year =
+        lab.works.get::<Year>().and_then(|year| year.table(&lab.workspace)).map(|table| vec![table.writes]);
+    let rows: Option<Vec<Row>> = of_year.or_else(|| Some(lab.table()?.rows));
     match (rows, id.as_str()) {
         (Some(rows), _) => rows.iter().find(|row| row.id == id)?.cells[usize::from(beat != "before")].value,
         (None, "served") => Some(run.account.reading.availability(None)?.value),
@@ -152,10 +155,10 @@ fn a_question_hides_the_trend_until_the_reveal() {
     assert!(student.teach.present.waits());
     while student.teach.present.waits() {
         try_remedies(&mut student);
-        assert!(!student.shows_trend());
+        assert!(!student.shows(Kind::Trend));
         student.apply(Lab::advance_slide);
     }
     try_remedies(&mut student);
-    let stops = |lab: &Lab| lab.compare.pin.trend(lab.run(Side::A)).unwrap().stops;
+    let stops = |lab: &Lab| lab.trend().unwrap().stops;
     assert_eq!(stops(&student), stops(&lab));
 }

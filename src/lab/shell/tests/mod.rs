@@ -48,8 +48,10 @@ mod scripts;
 mod sharding;
 mod share;
 mod shops;
+mod shown;
 mod sites;
 mod strokes;
+mod views;
 mod wear;
 
 pub(crate) const BASE: &str = "https://netsplit.example/";

@@ -123,7 +123,7 @@ fn a_refused_gesture_and_an_edit_of_the_script_do_not_resume_the_run() {
 #[test]
 fn a_presentation_keeps_its_stops() {
     let mut lab = from_link();
-    lab.workspace.page.restrictions.is_presenting = true;
+    lab.apply(|lab| lab.teach.present.start(&mut lab.workspace));
     lab.toggle_link(n(1), n(2));
     assert_eq!(script(&lab).len(), 1);
     assert!(!lab.clock().playing && !lab.meters_view().offers_play);

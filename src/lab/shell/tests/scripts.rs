@@ -10,8 +10,8 @@ use crate::design::setup::headline::{self, Phrase};
 use crate::explain::stepper::tests::explanation;
 use crate::inspect::views::code::lines::Lookup;
 use crate::map::health::ReplicaState;
+use crate::state::downloads::Needs;
 use crate::state::on_demand::before_download;
-use crate::state::page::downloads::Needs;
 use crate::state::page::job_queue::JobQueue;
 use crate::state::page::outbox::{Offer, Tone};
 use crate::state::run::causes::Subject;
@@ -239,7 +239,7 @@ fn the_map_and_why_claim_only_what_the_run_proves() {
     assert_eq!(node(&lab, 2).label, "running");
     let subject = lab.status(Side::A).and_then(|status| status.why).expect("Bo’s reads are stale");
     assert!(matches!(subject, Subject::StaleRead(_)));
-    lab.apply(|lab| lab.explain.stepper.open(&mut lab.workspace, Side::A, subject));
+    lab.apply(|lab| crate::explain::stepper::open(&mut lab.workspace, Side::A, subject));
     settle(&mut lab);
     let explanation = explanation(&mut lab).expect("it is open");
     assert!(explanation.bars.iter().any(|bar| bar.step.text.starts_with("Cut ")), "{explanation:?}");

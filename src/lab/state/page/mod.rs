@@ -3,9 +3,9 @@
 pub mod announcer;
 pub(crate) mod texts;
 
-pub mod downloads;
 pub mod effect;
 pub mod emphasis;
+pub mod host;
 pub mod job_queue;
 pub mod keystroke;
 pub mod menu_keys;
@@ -18,13 +18,12 @@ pub(crate) mod work;
 
 use netsplit_gradebook::assignment::{Permission, Terms};
 use netsplit_scenario::Scenario;
-use netsplit_sim::history::Call;
-use netsplit_sim::ids::{ClientId, NodeId, SiteId};
 
 use netsplit_content::catalogue::embed::EMBED_QUERY;
 
 use crate::state::run::selection::Target;
 use effect::{Effect, Theme};
+use host::{Allowed, Host, Hosting};
 use outbox::Outbox;
 use panels::{Panel, PanelHeight};
 use route::Route;
@@ -45,9 +44,9 @@ pub fn lab_base(address: &str) -> String {
 pub struct Page {
     /// The lab's address without its fragment.
     pub base: String,
-    /// Whether the lab plays one part of a scene, in a frame of that scene's page.
-    pub is_part: bool,
+    /// Change it with [`Self::set_route`], which also sets the host.
     pub route: Route,
+    pub hosting: Hosting,
     pub theme: Theme,
     pub shortcuts: bool,
     pub reduced_motion: bool,
@@ -58,85 +57,33 @@ pub struct Page {
     /// The open tool panel.
     pub panel: Option<Panel>,
     pub panel_height: PanelHeight,
-    /// The position of the year's slider, while the year is open.
-    pub year: Option<usize>,
     /// The open view, which the run's address carries.
     pub(crate) view: Suffix,
-    pub(crate) restrictions: Restrictions,
-}
-
-type CheckRules = fn(&Terms, &Scenario, Scenario) -> Result<Scenario, String>;
-
-/// The open guided scene's effect on the map.
-#[derive(Default)]
-pub(crate) struct SceneMode {
-    /// The user has a task, so every gesture is allowed.
-    pub(crate) allows_gestures: bool,
-    /// The site that the user has been asked to drag.
-    pub(crate) movable_site: Option<SiteId>,
-    /// The node that the user may crash, which takes its menu.
-    pub(crate) crashable_node: Option<NodeId>,
-    pub(crate) watches_key: bool,
-    /// The beat is about latency, so the map marks the round trip that writes wait for.
-    pub(crate) shows_limit: bool,
-    /// The clients have buttons only for the requests that the scene is waiting for.
-    pub(crate) requests: Vec<(ClientId, Call)>,
-}
-
-/// The restrictions of a presentation, a scene or an assignment. Only `teach` imposes them, and all other folders obey them.
-#[derive(Default)]
-pub(crate) struct Restrictions {
-    pub(crate) is_presenting: bool,
-    /// A class is still predicting the result.
-    pub(crate) hides_results: bool,
-    pub(crate) slide: SlideMode,
-    pub(crate) scene: SceneMode,
-    /// The code of the open assignment.
-    pub(crate) assignment: Option<String>,
-    /// Today's code of an assignment, and the code in an older format that it was opened with.
-    pub(crate) older_code: Option<[String; 2]>,
-    /// Its terms and its starting cluster, if it is a design.
-    pub(crate) rules: Option<(Terms, Scenario)>,
-    /// The check of a student's cluster against the rules. It is a pointer, so that the first download doesn't contain it.
-    pub(crate) check_rules: Option<CheckRules>,
-    /// If it is a puzzle, the link of the student's run.
-    pub(crate) puzzle_run: Option<String>,
-}
-
-/// Outside a presentation, all of these are false.
-#[derive(Default)]
-pub(crate) struct SlideMode {
-    /// The slide's link names a key to watch. Lists from before slides had a view never watch one.
-    pub(crate) watches_key: bool,
-    /// The nodes' rates and queues may be the answer to the question.
-    pub(crate) hides_load: bool,
-    pub(crate) hides_map: bool,
 }
 
 impl Page {
-    /// Whether this is the lab with its tabs, and not a presentation, an embed or a guided scene.
+    pub(crate) fn set_route(&mut self, route: Route) {
+        (self.hosting.host, self.route) = (Host::of(&route), route);
+    }
+
+    pub fn allowed(&self) -> Allowed {
+        self.hosting.allowed()
+    }
+
+    /// See [`Allowed::tools`].
     pub fn has_tools(&self) -> bool {
-        self.route.is_lab() && !self.restrictions.is_presenting
+        self.allowed().tools
     }
 
-    /// Whether the user controls playback, as in the lab and in an embed. A scene or a presentation has its own stops.
-    pub(crate) fn has_free_playback(&self) -> bool {
-        (self.route.is_lab() || self.route.is_embed()) && !self.restrictions.is_presenting
-    }
-
-    /// Otherwise a scene accepts only the gestures that it is waiting for.
-    pub(crate) fn allows_gestures(&self) -> bool {
-        !self.route.is_chapter() || self.restrictions.scene.allows_gestures
+    /// False while another page takes the lab's place.
+    pub fn has_map(&self) -> bool {
+        !matches!(self.hosting.host, Host::Page)
     }
 
     /// A scene offers no menu whose entries it would all refuse.
     pub(crate) fn has_menu(&self, target: Target) -> bool {
-        self.allows_gestures()
-            || self
-                .restrictions
-                .scene
-                .crashable_node
-                .is_some_and(|node| target == Target::Endpoint(node.into()))
+        let crashable = self.hosting.scene().and_then(|scene| scene.crashable_node);
+        self.allowed().gestures || crashable.is_some_and(|node| target == Target::Endpoint(node.into()))
     }
 
     pub fn shows_all_controls(&self) -> bool {
@@ -145,7 +92,7 @@ impl Page {
 
     /// The code of the open assignment. Assignments are shown only in the lab, or on the page of a puzzle or an exercise.
     pub(crate) fn assignment(&self) -> Option<&str> {
-        self.restrictions.assignment.as_deref().filter(|_| self.route.is_lab() || self.route.is_task_page())
+        self.hosting.assignment.code.as_deref().filter(|_| self.allowed().panels || self.route.is_task_page())
     }
 
     /// Whether the instructor is setting up the open assignment.
@@ -155,8 +102,8 @@ impl Page {
 
     /// The route that students get. An unedited assignment keeps the code that it was opened with.
     pub(crate) fn route_for_students(&self) -> Route {
-        let code = self.restrictions.assignment.as_deref().unwrap_or_default();
-        let older = self.restrictions.older_code.as_ref().filter(|[current, _]| current == code);
+        let code = self.hosting.assignment.code.as_deref().unwrap_or_default();
+        let older = self.hosting.assignment.older_code.as_ref().filter(|[current, _]| current == code);
         Route::Assignment(older.map_or(code, |[_, older]| older).to_owned(), None)
     }
 
@@ -167,13 +114,13 @@ impl Page {
 
     /// The terms and the starting cluster that limit a student's changes. A lecturer who sets up or presents isn't limited.
     pub(crate) fn rules(&self) -> Option<&(Terms, Scenario)> {
-        let applies = self.assignment().is_some() && !self.is_teaching() && !self.restrictions.is_presenting;
-        self.restrictions.rules.as_ref().filter(|_| applies)
+        let applies = self.assignment().is_some() && !self.is_teaching() && self.hosting.slide.is_none();
+        self.hosting.assignment.rules.as_ref().filter(|_| applies)
     }
 
     /// The cluster that the students of the open assignment start with.
     pub fn assignment_start(&self) -> Option<&Scenario> {
-        self.restrictions.rules.as_ref().map(|(_, start)| start)
+        self.hosting.assignment.rules.as_ref().map(|(_, start)| start)
     }
 
     pub fn forbids(&self, permission: Permission) -> bool {
@@ -189,7 +136,9 @@ impl Page {
 
     /// Whether the page is embedded in another one.
     pub fn is_embedded(&self) -> bool {
-        self.is_part || self.route.is_embed() || self.base.ends_with(EMBED_QUERY)
+        self.hosting.is_part
+            || matches!(self.hosting.host, Host::Embed | Host::Preview)
+            || self.base.ends_with(EMBED_QUERY)
     }
 
     /// The full address of another page of the site. `None` if no other device can open it, as in the single file.
@@ -225,7 +174,7 @@ impl Page {
 
     /// An assignment has no such table, because the table would open runs that its rules forbid.
     pub fn shows_all_modes(&self) -> bool {
-        self.is_open(Panel::ALL_MODES) && self.route.is_lab() && self.assignment().is_none()
+        self.is_open(Panel::ALL_MODES) && self.allowed().panels && self.assignment().is_none()
     }
 
     /// Opens a panel and scrolls to it, because it may be off screen on a phone.

@@ -4,6 +4,8 @@ use netsplit_gradebook::assignment::{EXERCISE, PUZZLE};
 use netsplit_gradebook::level;
 use netsplit_scenario::link::percent_decoded;
 
+use super::host::Host;
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Route {
     #[default]
@@ -176,17 +178,11 @@ impl Route {
         }
     }
 
-    pub fn is_lab(&self) -> bool {
-        matches!(
-            self,
-            Self::Lab | Self::Run(_) | Self::Present(..) | Self::Compare(..) | Self::Assignment(..)
-        ) && !self.is_task_page()
-    }
-
     /// Whether “Lab” in the site's header returns to this page's run. A level's design is offered by that level instead, so
     /// that a reader of the course still gets the lab's introduction, or their own run.
     pub fn is_resumable(&self) -> bool {
-        self.is_lab() && !matches!(self, Self::Assignment(code, _) if code.starts_with(level::PREFIX))
+        matches!(Host::of(self), Host::Lab)
+            && !matches!(self, Self::Assignment(code, _) if code.starts_with(level::PREFIX))
     }
 
     /// Whether this is an assignment that has a puzzle or an exercise in place of the lab's map.
@@ -204,24 +200,12 @@ impl Route {
         matches!(self, Self::Run(_) | Self::Compare(..) | Self::Embed(..))
     }
 
-    pub fn is_embed(&self) -> bool {
-        matches!(self, Self::Embed(..))
-    }
-
     pub fn is_evidence(&self) -> bool {
         matches!(self, Self::Evidence)
     }
 
     pub fn is_history(&self) -> bool {
         matches!(self, Self::History)
-    }
-
-    pub fn is_chapter(&self) -> bool {
-        matches!(self, Self::Chapter { .. })
-    }
-
-    pub fn is_page(&self) -> bool {
-        self.is_evidence() || self.is_history() || self.is_task_page()
     }
 }
 

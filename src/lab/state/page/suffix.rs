@@ -38,6 +38,8 @@ pub(crate) const COLUMN: &str = "column";
 pub(crate) const YEAR: &str = "year";
 /// The code of the design that the year compares the run with. Without it, that is one node.
 pub(crate) const PREVIOUS: &str = "previous";
+/// The row of the top view that plays on the map, such as the year's card with this many failed nodes.
+pub(crate) const PREVIEW: &str = "preview";
 /// The runs of a comparison that the controls change and the panels show.
 pub(crate) const SIDE: &str = "side";
 /// The selected node.

@@ -36,14 +36,12 @@ impl Work {
     pub(crate) fn is_on(&self, page: &Page) -> bool {
         match self {
             Self::Slides { .. } => page.has_tools(),
-            Self::Unfinished { assignment: None, .. } => {
-                !page.restrictions.is_presenting && !page.is_embedded()
-            }
+            Self::Unfinished { assignment: None, .. } => page.allowed().own_work && !page.is_embedded(),
             Self::Assignment(assignment)
             | Self::Unfinished { assignment: Some(assignment), .. }
             | Self::Submissions { assignment, .. }
             | Self::Puzzle { assignment, .. } => {
-                !page.restrictions.is_presenting && page.assignment() == Some(assignment.as_str())
+                page.allowed().own_work && page.assignment() == Some(assignment.as_str())
             }
         }
     }

@@ -6,6 +6,7 @@ use netsplit_sim::trace::EventKind;
 use netsplit_texts::capitalised;
 
 use super::texts;
+use crate::state::page::host::Host;
 use crate::state::run::Run;
 use crate::state::run::events::describe_event;
 use crate::state::run::side::Side;
@@ -20,7 +21,7 @@ const WORDS_UP_TO_MS: u64 = 50;
 pub fn is_shown(workspace: &Workspace, side: Side, pointed: Option<MessageId>) -> bool {
     let run = &workspace.runs[side];
     let has_news = workspace.clock.rebuilding || run.bookmark_here().is_some() || pointed.is_some();
-    !workspace.page.restrictions.is_presenting
+    workspace.page.allowed().remarks
         && (workspace.page.shows_all_controls() || !workspace.clock.playing && has_news)
 }
 
@@ -32,8 +33,9 @@ pub fn caption(workspace: &Workspace, side: Side, pointed: Option<MessageId>) ->
         ));
     }
     // An embed shows the bookmark above the map.
-    if let Some(caption) =
-        run.bookmark_here().filter(|_| !workspace.clock.playing && !workspace.page.route.is_embed())
+    if let Some(caption) = run
+        .bookmark_here()
+        .filter(|_| !workspace.clock.playing && !matches!(workspace.page.hosting.host, Host::Embed))
     {
         return caption.to_owned();
     }

@@ -29,7 +29,7 @@ impl LaterChanges {
     /// Call it when a gesture has added a step to this side's script.
     pub(crate) fn find(&mut self, workspace: &Workspace, side: Side) {
         // In a scene or a presentation, the later steps are a surprise that the notice would give away.
-        if self.is_pending || !workspace.page.has_free_playback() || !workspace.runs.sides().contains(&side) {
+        if self.is_pending || !workspace.page.allowed().playback || !workspace.runs.sides().contains(&side) {
             return;
         }
         let run = &workspace.runs[side];

@@ -20,6 +20,7 @@ use crate::state::page::outbox::Tone;
 use crate::state::run::Run;
 use crate::state::run::selection::Selected;
 use crate::state::run::side::Side;
+use crate::state::workspace::Event;
 use crate::state::workspace::Workspace;
 use crate::state::workspace::clock::SEEK;
 use crate::units::{self, SPEEDS};
@@ -28,21 +29,22 @@ const SLICE: u64 = 400;
 /// How far [`rewind_before_error`] goes back.
 const BEFORE_ERROR: Span = Span::from_s(1);
 
-/// Restrictions on one frame of playback.
+/// The limits of one frame of playback.
 pub(crate) struct Limits {
     /// In virtual nanoseconds per second.
     pub(crate) least_speed: f64,
     pub(crate) most_speed: f64,
     /// The playhead stops here.
     pub(crate) until: Time,
+    /// It also stops at the response to this request.
+    pub(crate) awaited: Option<OpId>,
 }
 
-/// Plays one frame that lasted `real_ms`, as far as `has_time` allows. It stops at the response to an `awaited` request.
+/// Plays one frame that lasted `real_ms`, as far as `has_time` allows.
 pub(crate) fn play(
     workspace: &mut Workspace,
     real_ms: f64,
     limits: &Limits,
-    awaited: Option<OpId>,
     has_time: &mut dyn FnMut() -> bool,
 ) {
     let (clock, session) = (&mut workspace.clock, &workspace.runs[Side::A].session);
@@ -55,10 +57,11 @@ pub(crate) fn play(
     let (known, is_seeking) = (session.cluster().trace().len(), session.seek_target() > session.now());
     let target = Time(session.now().0.saturating_add(ahead as u64)).min(limits.until);
     clock.remainder = ahead - ahead as u64 as f64;
-    let has_response = |run: &Run| awaited.and_then(|op| run.operation(op)?.returned).is_some();
+    let has_response = |run: &Run| limits.awaited.and_then(|op| run.operation(op)?.returned).is_some();
     while !has_response(&workspace.runs[Side::A]) {
         // One instant at a time, so that the playhead stops exactly at the response.
-        let next = awaited
+        let next = limits
+            .awaited
             .and(workspace.runs[Side::A].session.cluster().next_at())
             .map_or(target, |next| next.min(target));
         match workspace.advance(next, SLICE) {
@@ -92,6 +95,7 @@ pub(crate) fn play(
         workspace.clock.easing.notice(workspace.clock.clock_ms);
     }
     workspace.refresh(Side::A);
+    workspace.report(Event::Played);
 }
 
 /// Continues a replay to the playhead, as far as `has_time` allows.

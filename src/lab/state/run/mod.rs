@@ -24,7 +24,7 @@ pub(crate) mod sharding_code;
 mod shops;
 pub mod side;
 pub(crate) mod sites;
-pub(crate) mod spotlight;
+
 pub(crate) mod texts;
 pub mod time_scale;
 pub mod values;
@@ -79,8 +79,10 @@ pub struct Run {
     pub versions: ValueColours,
     /// `None` unless the map shows the values of the watched key.
     pub(crate) values: Option<values::Values>,
-    /// Whether the user is watching that key, so that the clients have buttons for it.
+    /// Whether the user is watching that key, so that the clients have buttons for it. Only the workspace's `refresh` writes it.
     pub(crate) is_watched: bool,
+    /// Of the last update.
+    pub(crate) wanted: values::Wanted,
     /// See [`Scenario::quiet_key`].
     pub(crate) quiet_key: Key,
     pub(crate) sides: Partition,
@@ -119,12 +121,8 @@ pub struct Run {
     /// The write that is highlighted in the replicas and in the messages that carry it.
     pub pointed_write: Option<OpId>,
     pub pointed: Pointed,
-    /// It is set while a request of a sharded cluster is followed.
-    pub(crate) spotlight: Option<spotlight::Spotlight>,
     /// If set, the page shows only what this node knows.
     pub viewpoint: Option<NodeId>,
-    /// In a guided scene the map leaves out the protocol's roles.
-    pub(crate) is_guided: bool,
 }
 
 impl Run {
@@ -144,6 +142,7 @@ impl Run {
             account: Account::default(),
             values: None,
             is_watched: false,
+            wanted: values::Wanted::FIRST_KEY,
             session: session.with_thinning(),
             relocated: None,
             absent: Vec::new(),
@@ -168,15 +167,15 @@ impl Run {
             selected: None,
             pointed_write: None,
             pointed: Pointed::default(),
-            spotlight: None,
+
             viewpoint: None,
-            is_guided: false,
         }
     }
 
     /// Brings the frame and the derived data up to the session's playhead.
-    pub(crate) fn update(&mut self, watched: Key, accuracy: Accuracy) {
+    pub(crate) fn update(&mut self, wanted: values::Wanted, accuracy: Accuracy) {
         let is_exact = accuracy == Accuracy::Exact;
+        self.wanted = wanted;
         if is_exact {
             (self.load, self.traces) = (Load::default(), Traces::default());
         }
@@ -200,10 +199,10 @@ impl Run {
         self.versions.follow(cluster.history(), &cast);
         // The characters of a scene keep their colours.
         if cast.is_empty() {
-            self.versions.make_distinct(&held_writes(&self.frame, watched));
+            self.versions.make_distinct(&held_writes(&self.frame, wanted.key));
         }
         self.markers.follow(cluster.trace());
-        self.update_values(watched);
+        self.update_values(wanted);
         self.update_account(accuracy == Accuracy::BetweenSnapshots);
     }
 
@@ -211,7 +210,7 @@ impl Run {
     pub(crate) fn copy_at(&self, at: Time) -> Option<Self> {
         let mut copy = Self::new(self.session.scenario().clone()).ok()?;
         copy.seek(at, u64::MAX);
-        copy.update(Key(0), Accuracy::Fast);
+        copy.update(values::Wanted::FIRST_KEY, Accuracy::Fast);
         (!copy.session.is_replaying()).then_some(copy)
     }
 

@@ -70,11 +70,8 @@ impl Run {
     }
 
     /// The side of a partition that an endpoint is on. A client is on the side of the nodes that it reaches, and on none if it
-    /// reaches several sides. Guided scenes don't tint the sides.
+    /// reaches several sides.
     pub(crate) fn side_of(&self, endpoint: Endpoint) -> Option<u8> {
-        if self.is_guided && !self.has_shops() {
-            return None;
-        }
         let node = match endpoint.kind() {
             _ if !self.sides.clients.is_empty() => {
                 return Some(self.sides.clients.contains(&endpoint).into());

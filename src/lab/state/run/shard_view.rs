@@ -5,6 +5,7 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::sharding::ShardMap;
 
 use crate::state::run::Run;
+use crate::state::run::values::Values;
 
 impl Run {
     /// Whether the data is sharded. Always false from the viewpoint of a node.
@@ -13,14 +14,20 @@ impl Run {
         self.viewpoint.is_none() && self.frame.nodes.iter().any(is_sharded)
     }
 
-    /// Whether the user can switch between the bar and the ring. Guided scenes refer to shards by letter, which the ring lacks.
     pub fn can_show_ring(&self) -> bool {
-        self.moves.has_ring && self.viewpoint.is_none() && !self.is_guided
+        self.moves.has_ring && self.viewpoint.is_none()
     }
 
     /// Whether the ring takes the place of the bar. It shows only first replicas, so with replication the user has to ask for it.
     pub fn shows_ring(&self) -> bool {
         self.can_show_ring() && self.prefers_ring.unwrap_or(!self.moves.is_replicated)
+    }
+
+    /// The watched key, unless the user has selected a key or a shard to look at.
+    pub(crate) fn lit_key(&self) -> Option<&Values> {
+        self.values
+            .as_ref()
+            .filter(|values| self.is_watched && values.shard.is_some() && self.pointed.chosen.is_none())
     }
 
     /// The newest shard map; `None` without sharding.

@@ -59,11 +59,6 @@ impl Run {
         Some(Chair::Sold(*self.cast().get(buyer.index())?, initial))
     }
 
-    /// Whether a guided scene is about this run's seat. Its map then leaves out the details that the scene doesn't explain.
-    pub fn is_guided_with_shops(&self) -> bool {
-        self.is_guided && self.has_shops()
-    }
-
     /// Such as “seat 7”.
     pub fn shown_key(&self, key: Key) -> String {
         if self.has_shops() && key != Key::QUIET { texts::seat(key.0 + 1) } else { describe::key(key) }

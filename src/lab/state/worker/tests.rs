@@ -71,7 +71,7 @@ fn a_sweep_gives_way_to_a_table_and_still_gets_every_result() {
     start_sweep(&mut lab, "90");
     (0..20).for_each(|_| assert!(pool.slice(&mut lab)));
     lab.choose_in_sentence(Phrase::Replication, "raft");
-    while !lab.compare.trade.has_table() {
+    while lab.table().is_none() {
         assert!(pool.slice(&mut lab));
     }
     let runs = lab.compare.sweep.runs().expect("it has started");
@@ -86,10 +86,7 @@ fn a_sweep_gives_way_to_a_table_and_still_gets_every_result() {
     lab.choose_in_sentence(Phrase::Replication, "raft");
     pool.requesters.clear();
     pool.finish(&mut lab);
-    assert!(
-        lab.compare.trade.has_table() && pool.requesters.is_empty(),
-        "the sweep hasn’t evicted the table"
-    );
+    assert!(lab.table().is_some() && pool.requesters.is_empty(), "the sweep hasn’t evicted the table");
 }
 
 #[test]

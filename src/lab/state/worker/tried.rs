@@ -9,13 +9,14 @@ use netsplit_scenario::metrics::meters::{Request, Window};
 use netsplit_scenario::{Session, link};
 use netsplit_shards::load::bottleneck::Cause;
 use netsplit_sim::history::CallKind;
-use netsplit_sim::ids::{ClientId, Key};
+use netsplit_sim::ids::ClientId;
 use serde::{Deserialize, Serialize};
 
 use crate::state::run::account::Consequence;
 use crate::state::run::account::clients::Trouble;
 use crate::state::run::causes::stale::Miss;
 use crate::state::run::script::budget;
+use crate::state::run::values::Wanted;
 use crate::state::run::{Accuracy, Run};
 
 /// The most urgent first. It takes workers away from the later ones.
@@ -131,7 +132,7 @@ impl RunningJob {
 
 impl Screen {
     fn of(run: &mut Run, period: Period) -> Self {
-        run.update(Key(0), Accuracy::Exact);
+        run.update(Wanted::FIRST_KEY, Accuracy::Exact);
         let mut requests = run.session.requests(Window { to: period.end(), ..period.sent() });
         requests.retain(|request| period.sent().contains(request.called));
         let is_race = |trouble| matches!(trouble, Trouble::Overwritten { op, .. } if run.account.damage.raced.contains(&op));

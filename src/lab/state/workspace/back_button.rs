@@ -12,6 +12,7 @@ use super::links::{Opening, PairOpening};
 use super::saved_runs::{OPEN, SavedPair, SavedRun, read_choices, write_choices};
 use super::undo::history::{Direction, RunHistory};
 use crate::state::page::effect::Effect;
+use crate::state::page::host::Host;
 use crate::state::page::route::Route;
 use crate::state::run::Run;
 use crate::state::run::side::Side;
@@ -43,7 +44,7 @@ impl Workspace {
 
     /// Gives the browser the address of the open runs. If that is too long for a link, the run's id identifies them.
     pub(crate) fn push_address(&mut self) {
-        self.page.route = self.own_route().unwrap_or(Route::Lab);
+        self.page.set_route(self.own_route().unwrap_or(Route::Lab));
         self.out.push(Effect::Address(self.page.route.print()));
     }
 
@@ -59,7 +60,8 @@ impl Workspace {
         self.earlier_steps.clear();
         // A run that stays open is no longer guided: it hides nothing, and doesn't stop by itself.
         for side in self.runs.sides() {
-            (self.runs[*side].viewpoint, self.runs[*side].is_guided) = (None, false);
+            self.runs[*side].viewpoint = None;
+            self.runs[*side].prefers_ring.take_if(|_| progress.slug.is_some());
         }
         let is_borrowed = self.borrowed == Some((self.run_id(), self.runs.edit_revision()));
         let has_more = compared.is_some() && !is_borrowed
@@ -67,7 +69,7 @@ impl Workspace {
             || self.runs[Side::A].chosen_replicas.is_some()
             || progress.guide != Guide::default();
         // A scene's address has no playhead. Neither has “Lab” in the menu, by which the user comes back from a scene.
-        let has_playhead = progress.slug.is_none() && !self.page.route.is_chapter();
+        let has_playhead = progress.slug.is_none() && self.page.hosting.scene().is_none();
         let session = &self.runs[Side::A].session;
         let playhead = if has_playhead { session.seek_target() } else { Time::ZERO };
         let has_steps =
@@ -102,7 +104,7 @@ impl Workspace {
 
     /// Reopens the saved run with this id. Returns false if it is gone, and has to be opened from its address.
     pub(crate) fn restore(&mut self, id: u64, route: &Route) -> bool {
-        if !route.is_lab() && !route.is_chapter() {
+        if !matches!(Host::of(route), Host::Lab | Host::Scene(_)) {
             return false;
         }
         if id == self.run_id() {

@@ -57,8 +57,8 @@ impl Workspace {
     /// Performs an action as part of the current undo group.
     pub(crate) fn act_in_group(&mut self, side: Side, reach: Reach, action: Action) -> bool {
         let is_invited = |site| self.runs[side].moved_site(&action) == Some(site);
-        if !self.page.allows_gestures() && !self.page.restrictions.scene.movable_site.is_some_and(is_invited)
-        {
+        let movable = self.page.hosting.scene().and_then(|scene| scene.movable_site);
+        if !self.page.allowed().gestures && !movable.is_some_and(is_invited) {
             self.events.push(Event::Blocked(action));
             return false;
         }
@@ -80,6 +80,11 @@ impl Workspace {
             self.resume_after_gesture();
         }
         is_done
+    }
+
+    fn report_gesture(&mut self, side: Side) {
+        self.close_views_after_gesture();
+        self.events.push(Event::Acted(side));
     }
 
     /// Says why the step at the playhead was skipped, if it was, because the map shows no change.
@@ -107,7 +112,7 @@ impl Workspace {
 
     /// A gesture shows its effect only as time passes, so it resumes a run that the user didn't pause on purpose.
     pub(crate) fn resume_after_gesture(&mut self) {
-        self.clock.playing |= self.page.has_free_playback() && !self.clock.stays_paused;
+        self.clock.playing |= self.page.allowed().playback && !self.clock.stays_paused;
     }
 
     /// Sets a parameter of one run's sharding scheme at the playhead.
@@ -132,7 +137,7 @@ impl Workspace {
         for (changed, result) in [(side, Some(&here)), (side.other(), there.as_ref())] {
             if result.is_some_and(Result::is_ok) {
                 self.runs[changed].rescale();
-                self.events.push(Event::Acted(changed));
+                self.report_gesture(changed);
             }
         }
         if there.is_some() {
@@ -194,7 +199,7 @@ impl Workspace {
     pub(crate) fn edit_at_playhead(&mut self, side: Side, scenario: Scenario) -> bool {
         let is_done = self.edit_script(side, scenario);
         if is_done {
-            self.events.push(Event::Acted(side));
+            self.report_gesture(side);
             self.resume_after_gesture();
         }
         is_done

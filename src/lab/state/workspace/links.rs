@@ -71,13 +71,14 @@ impl Workspace {
             | Route::Homework(_) => {}
         }
         // The lab's own run has nothing to do with a puzzle or an exercise.
-        let leaves_task_page = self.page.restrictions.rules.is_none() && !route.is_task_page();
+        let leaves_task_page = self.page.hosting.assignment.rules.is_none() && !route.is_task_page();
         if leaves_task_page
             || matches!(route, Route::Run(_) | Route::Compare(_, _, None) | Route::Present(..))
         {
-            self.page.restrictions.assignment = None;
+            self.page.hosting.assignment.code = None;
         }
-        self.page.route = route;
+        self.page.set_route(route);
+        self.drop_explanation();
         self.events.push(Event::Navigated);
     }
 
@@ -106,7 +107,7 @@ impl Workspace {
 
     /// Says so if the link that has just been opened is from an earlier version. `names_request`: its view has a request's number.
     pub(crate) fn report_earlier_link(&mut self, names_request: bool) {
-        let (state, is_slide) = (&mut self.earlier_link, self.page.restrictions.is_presenting);
+        let (state, is_slide) = (&mut self.earlier_link, !self.page.allowed().remarks);
         if !std::mem::take(&mut state.is_unreported) {
             return;
         }
@@ -142,7 +143,7 @@ impl Workspace {
             Some(_) => (Tone::Bad, texts::cant_compare(&there, &here)),
             None if session.cluster().error().is_some() => return,
             // During a presentation, only problems get a notice.
-            None if is_quiet || self.page.restrictions.is_presenting => return,
+            None if is_quiet || !self.page.allowed().remarks => return,
             None => (Tone::Plain, texts::no_hash(&here)),
         };
         self.out.notify(tone, text);
@@ -211,7 +212,7 @@ impl Workspace {
                     differs.push(texts::shared_at(letter, units::playhead(until), units::playhead(now)));
                 }
                 Some(expected) => differs.push(texts::has_other_hash(letter, hex(hash), hex(expected))),
-                None if self.page.restrictions.is_presenting => {}
+                None if !self.page.allowed().remarks => {}
                 None => differs.push(texts::has_no_hash(letter)),
             }
         }
@@ -224,7 +225,7 @@ impl Workspace {
     /// The route that opens the open runs as they are now, or the reason why there is none.
     pub fn own_route(&self) -> Result<Route, String> {
         if let Some(code) = self.page.assignment().filter(|_| self.page.route.is_task_page()) {
-            return Ok(Route::Assignment(code.to_owned(), self.page.restrictions.puzzle_run.clone()));
+            return Ok(Route::Assignment(code.to_owned(), self.page.hosting.assignment.puzzle_run.clone()));
         }
         let link = |side: Side| self.runs[side].session.link();
         if self.runs.is_comparing() {

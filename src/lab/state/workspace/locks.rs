@@ -106,11 +106,11 @@ impl Workspace {
     }
 
     pub(super) fn allows_edit(&mut self, side: Side, new: &Scenario) -> bool {
-        if self.runs[side].locks().is_empty() && !self.page.route.is_chapter() {
+        if self.runs[side].locks().is_empty() && self.page.hosting.scene().is_none() {
             return true;
         }
         let locks = locks_of_change(self.runs[side].session.scenario(), new);
-        if self.page.route.is_chapter() {
+        if self.page.hosting.scene().is_some() {
             return locks.is_empty();
         }
         locks.into_iter().all(|lock| self.allows(side, lock))

@@ -22,6 +22,7 @@ impl Workspace {
         self.count_changes();
         self.runs.start_comparison(b);
         self.restart_count();
+        self.drop_explanation();
         self.events.push(Event::ComparisonStarted);
         self.page.panel = Some(Panel::COMPARE);
         self.synchronize(Side::A);

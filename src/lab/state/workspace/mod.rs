@@ -1,6 +1,6 @@
 //! The state that all features share: the open runs, the clock that plays them, and the page around them.
 //!
-//! Features change a run only through the [`Workspace`]: `editing` for changes, `undo` to revert them, `links` to open an
+//! Features change a run only through the [`Workspace`]: `editing` for changes, `undo` to revert them, `views` to show them, `links` to open an
 //! address, and `back_button` for the runs that were open before. The workspace knows no feature. It queues an [`Event`] when
 //! something happens that features have to react to, and [`Lab`](crate::Lab) delivers it.
 
@@ -9,7 +9,9 @@ pub mod branches;
 pub mod clock;
 pub(crate) mod earlier_step;
 pub mod editing;
-mod linked_view;
+mod explaining;
+mod linked_panel;
+mod linked_views;
 pub mod links;
 pub mod locks;
 mod lockstep;
@@ -20,6 +22,7 @@ pub mod saved_runs;
 pub(crate) mod texts;
 pub(crate) mod trials;
 mod undo;
+mod views;
 mod watching;
 
 use netsplit_scenario::edit::templates;
@@ -38,6 +41,8 @@ use crate::state::page::work::Edit;
 use crate::state::run::large_cluster::longest_delay;
 use crate::state::run::side::Side;
 use crate::state::run::{Accuracy, Run};
+use crate::state::views::{Kind, Views};
+use crate::state::worker::tried::Requester;
 use branches::Branches;
 use clock::{Clock, SEEK};
 use earlier_step::EarlierStep;
@@ -66,6 +71,18 @@ pub(crate) enum Event {
     Updated(Side),
     /// A gesture has added a step to the run's script, at the playhead.
     Acted(Side),
+    /// The run has played for a frame.
+    Played,
+    /// The user has ended the slow motion.
+    Skipped,
+    /// An explanation is about something else now, so its work starts again.
+    Reopened(Kind),
+    /// An undo, a redo or a link has replaced the choices of all views.
+    StackRestored,
+    /// A worker has failed with this requester's trials, which are dropped.
+    TrialsFailed(Requester),
+    /// The user wants those trials to be tried again.
+    TrialsRetried(Requester),
     /// The map should show the whole cluster again.
     Refit(Side),
     /// The playhead moved by a single step, which should be announced.
@@ -116,10 +133,9 @@ pub struct Workspace {
     pub runs: Runs,
     pub clock: Clock,
     pub page: Page,
+    pub views: Views,
     pub out: Outbox,
     pub(crate) trials: Trials,
-    /// The key that the user is watching.
-    chosen_key: Option<Key>,
     /// The example that the run started from, until the run is changed into something else.
     pub(crate) example: Option<usize>,
     pub(crate) branches: Branches,
@@ -146,7 +162,7 @@ impl Workspace {
             None => (Run::new(examples::ALL[0].scenario()).expect("the first example is valid"), None),
         };
         let mut workspace = Self {
-            chosen_key: watching::initial_key(&run),
+            views: Views::of_new_run(&run),
             runs: Runs::new(run),
             clock: Clock::new(!page.reduced_motion),
             page,
@@ -185,34 +201,25 @@ impl Workspace {
     /// Whether the page may show what a fault has done. It may not before a class has predicted it, in a guided scene,
     /// or from the viewpoint of one node.
     pub fn shows_results(&self, side: Side) -> bool {
-        !(self.page.restrictions.hides_results || self.page.route.is_chapter())
-            && self.runs[side].viewpoint.is_none()
+        self.page.allowed().results && self.runs[side].viewpoint.is_none()
     }
 
     /// Whether the map may draw elections, logs and repairs.
     pub(crate) fn shows_recovery(&self, side: Side) -> bool {
-        self.shows_results(side) || self.page.restrictions.scene.watches_key && self.is_watching()
+        self.shows_results(side) || self.page.hosting.scene().is_some() && self.is_watching()
     }
 
-    /// A year is a result, and it could give away an assignment's solution.
-    pub(crate) fn allows_year(&self) -> bool {
-        (self.page.route.is_lab() || self.page.route.is_embed())
-            && self.shows_results(Side::A)
-            && !(self.runs.is_comparing() || self.is_watching() || self.runs[Side::A].has_shops())
-            && self.page.assignment().is_none()
-    }
-
-    /// The load's controls, a pinned setting and the table of two designs give way to the year.
-    pub fn shows_year(&self) -> bool {
-        self.page.year.is_some() && self.allows_year()
+    /// Whether availability is measured by rates, and the headline may be about the load. No control changes that.
+    pub(crate) fn is_about_load(&self) -> bool {
+        self.page.allowed().results && self.runs.all().any(Run::is_about_load)
     }
 
     /// Whether the page has the load's controls and the throughput meter.
     pub fn shows_load(&self) -> bool {
-        let is_needed = || self.runs.sides().iter().any(|side| self.runs[*side].is_about_load());
         // Their appearance would give away a result that a class is predicting.
-        !(self.page.route.is_chapter() || self.page.restrictions.hides_results || self.shows_year())
-            && self.runs[Side::A].load_view.asked.unwrap_or_else(is_needed)
+        self.page.allowed().results
+            && !self.top().traits().is_timeless
+            && self.runs[Side::A].load_view.asked.unwrap_or_else(|| self.is_about_load())
     }
 
     /// Whether any open run shows its shards.
@@ -223,12 +230,6 @@ impl Workspace {
     pub fn panel_height(&self) -> PanelHeight {
         let height = self.page.panel_height;
         if self.shows_shards() { height.below_shards(self.runs.is_comparing()) } else { height }
-    }
-
-    /// A trace is a result, and its view needs the lab's own layout with a single map.
-    pub fn can_follow_requests(&self) -> bool {
-        let has_map = self.page.route.is_lab() && !self.page.restrictions.slide.hides_map;
-        has_map && !self.runs.is_comparing() && self.shows_results(Side::A)
     }
 
     pub(crate) fn report_click(&mut self, client: ClientId) {
@@ -263,14 +264,14 @@ impl Workspace {
     /// Call it after the session has advanced or received an action.
     pub(crate) fn refresh(&mut self, side: Side) {
         self.clock.rebuilding &= self.runs.is_replaying();
-        let watched = self.watched();
+        let wanted = self.wanted();
         self.runs[side].is_watched = self.is_watching();
         let accuracy = match &self.clock {
             clock if clock.is_at_rest() => Accuracy::Exact,
             clock if clock.paces_snapshots && !clock.rebuilding => Accuracy::BetweenSnapshots,
             _ => Accuracy::Fast,
         };
-        self.runs[side].update(watched, accuracy);
+        self.runs[side].update(wanted, accuracy);
         self.events.push(Event::Updated(side));
     }
 
@@ -290,7 +291,7 @@ impl Workspace {
         for &side in self.runs.sides() {
             let run = &self.runs[side];
             if run.is_outdated()
-                || run.is_watched != self.is_watching()
+                || (run.is_watched, run.wanted) != (self.is_watching(), self.wanted())
                 || self.clock.is_at_rest() && !run.is_exact
             {
                 self.refresh(side);
@@ -301,6 +302,7 @@ impl Workspace {
     /// Call it after the session's past has changed. The following frames replay the run to the playhead.
     pub(crate) fn invalidate(&mut self, side: Side) {
         self.runs[side].invalidate();
+        self.close_views_after_edit();
         self.events.push(Event::Rewritten(side));
         self.clock.remainder = 0.0;
         self.clock.rebuilding = true;
@@ -358,7 +360,7 @@ impl Workspace {
 
     fn install(&mut self, run: Run, branches: Branches) {
         self.drop_comparison(Side::A);
-        self.chosen_key = watching::initial_key(&run);
+        self.views = Views::of_new_run(&run);
         self.runs[Side::A] = run;
         self.restart_count();
         (self.branches, self.opening, self.clock.paused_by) = (branches, None, None);

@@ -18,7 +18,7 @@ impl Workspace {
     /// Like a gesture, the move applies to both runs of a comparison. Returns false if it was refused.
     pub(crate) fn relocate_to_new_site(&mut self, side: Side, endpoint: Endpoint, site: &Site) -> bool {
         let (scenario, step) = with_move(&self.runs[side], endpoint, site);
-        if self.page.route.is_chapter()
+        if !self.page.allowed().details
             || !self.allows(side, Lock::Move)
             || !self.rules_allow(side, &scenario)
         {

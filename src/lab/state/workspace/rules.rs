@@ -32,7 +32,7 @@ impl Workspace {
 
     /// Why the assignment, if one is open, doesn't allow this scenario.
     pub(crate) fn rules_refusal(&self, side: Side, new: &Scenario) -> Option<String> {
-        let ((terms, start), check) = self.page.rules().zip(self.page.restrictions.check_rules)?;
+        let ((terms, start), check) = self.page.rules().zip(self.page.hosting.assignment.check_rules)?;
         let refusal = |scenario: &Scenario| check(terms, start, scenario.clone()).err();
         // A run from a link may break the rules already, and the student must be able to repair it.
         refusal(new).filter(|_| refusal(self.runs[side].session.scenario()).is_none())

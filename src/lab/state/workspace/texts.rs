@@ -16,6 +16,8 @@ texts! {
     no_such_command(protocol, command) = "{protocol} has no command “{command}”";
     only_done_in(side, other, problem) = "This worked only in {side}. It failed in {other}: {problem}.";
 
+    DAMAGED_TABLE = "The part of this link that names the previous design is damaged, so the table of both designs is missing. Ask for the link again.";
+
     FIRST_RUN = "First run";
     branch(number) = "Branch {number}";
 

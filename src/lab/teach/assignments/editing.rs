@@ -23,7 +23,7 @@ impl Assignments {
         change(&mut self.assignment.terms);
         // An edit makes a new link, on which no grade depends yet.
         exercises::update_tests(&mut self.assignment);
-        if let Some(code) = workspace.page.restrictions.assignment.clone() {
+        if let Some(code) = workspace.page.hosting.assignment.code.clone() {
             let (from, to) = (Work::Assignment(code), Work::Assignment(self.assignment.code()));
             let field = (self.assignment.terms.words != words).then_some((0, 0));
             workspace.out.report_edit(Edit { from, to, field });

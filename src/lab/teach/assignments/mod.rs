@@ -115,13 +115,13 @@ impl Assignments {
         is_restored: bool,
     ) {
         // Undo may lead to an earlier attempt, but not to a run from outside the assignment, or to a student's submission.
-        let is_next_attempt = workspace.page.restrictions.assignment.take().is_some_and(|open| open == code)
+        let is_next_attempt = workspace.page.hosting.assignment.code.take().is_some_and(|open| open == code)
             && !self.shows_submission();
         let assignment = match self.read(code, run.is_none()) {
             Ok(assignment) => assignment,
             Err(why) => return workspace.out.notify(Tone::Bad, texts::link_unreadable(why)),
         };
-        (workspace.page.restrictions.puzzle_run, self.is_puzzle_loading) = (None, false);
+        (workspace.page.hosting.assignment.puzzle_run, self.is_puzzle_loading) = (None, false);
         self.openings += 1;
         (self.sent, self.shown_test) = (None, None);
         if self.challenge.is_some() && (!is_next_attempt || workspace.page.is_teaching()) {
@@ -138,7 +138,7 @@ impl Assignments {
         }
         self.publish(workspace);
         if let Some(older) = self.older_code(code) {
-            workspace.page.restrictions.older_code = Some([self.code(), older]);
+            workspace.page.hosting.assignment.older_code = Some([self.code(), older]);
         }
         if self.assignment.puzzle().is_some() {
             self.open_puzzle_run(workspace, run);
@@ -209,10 +209,10 @@ impl Assignments {
     fn publish(&mut self, workspace: &mut Workspace) {
         self.revision += 1;
         let start = decode(&self.assignment.start).ok();
-        workspace.page.restrictions.rules =
+        workspace.page.hosting.assignment.rules =
             start.map(|start| (self.assignment.terms.clone(), start.scenario));
-        workspace.page.restrictions.check_rules = Some(admitted);
-        workspace.page.restrictions.assignment = Some(self.code());
+        workspace.page.hosting.assignment.check_rules = Some(admitted);
+        workspace.page.hosting.assignment.code = Some(self.code());
         let outage = Outage::of(&self.assignment.terms).ok().flatten();
         self.outage_steps = outage.map(|outage| outage.in_words()).unwrap_or_default();
     }
@@ -230,7 +230,7 @@ impl Assignments {
         if let Some(options) = self.stored_options() {
             self.options = options;
         }
-        if workspace.page.restrictions.assignment.is_some() && self.stored_submissions().is_some() {
+        if workspace.page.hosting.assignment.code.is_some() && self.stored_submissions().is_some() {
             grading::show(workspace);
         }
     }
@@ -240,7 +240,7 @@ impl Assignments {
         let out = &mut workspace.out;
         (self.sent, self.own_link) = (None, None);
         self.submit(out, Batch::Guesses, 0, Vec::new());
-        match &workspace.page.restrictions.puzzle_run {
+        match &workspace.page.hosting.assignment.puzzle_run {
             Some(link) => self.grade_own(out, link),
             None => self.submit(out, Batch::Own, 0, Vec::new()),
         }

@@ -66,15 +66,15 @@ impl Assignments {
         if self.assignment.is_design() {
             workspace.runs[Side::A].session.link().ok()
         } else {
-            workspace.page.restrictions.puzzle_run.clone()
+            workspace.page.hosting.assignment.puzzle_run.clone()
         }
     }
 
     /// Whether the open run is the one that every student starts with.
     pub fn is_at_start(&self, workspace: &Workspace) -> bool {
-        match &workspace.page.restrictions.rules {
+        match &workspace.page.hosting.assignment.rules {
             Some((_, start)) => start == workspace.runs[Side::A].session.scenario(),
-            None => workspace.page.restrictions.puzzle_run == self.puzzle_start,
+            None => workspace.page.hosting.assignment.puzzle_run == self.puzzle_start,
         }
     }
 
@@ -117,12 +117,12 @@ impl Assignments {
 
     /// The puzzle's run, and a number that changes whenever the diagram has to load that run. The diagram keeps its own edits.
     pub fn puzzle_run<'a>(&self, workspace: &'a Workspace) -> (Option<&'a str>, u32) {
-        (workspace.page.restrictions.puzzle_run.as_deref(), self.puzzle_openings)
+        (workspace.page.hosting.assignment.puzzle_run.as_deref(), self.puzzle_openings)
     }
 
     /// Without a run, the puzzle starts over.
     pub fn open_puzzle_run(&mut self, workspace: &mut Workspace, run: Option<&str>) {
-        workspace.page.restrictions.puzzle_run = run.map(str::to_owned);
+        workspace.page.hosting.assignment.puzzle_run = run.map(str::to_owned);
         self.puzzle_openings += 1;
         self.is_puzzle_loading = true;
         if run.is_none() {
@@ -132,7 +132,7 @@ impl Assignments {
 
     pub fn restart_puzzle(&mut self, workspace: &mut Workspace) {
         let work = |run| Work::Puzzle { assignment: self.assignment.code(), run };
-        if let Some(run) = workspace.page.restrictions.puzzle_run.take() {
+        if let Some(run) = workspace.page.hosting.assignment.puzzle_run.take() {
             workspace.out.report_edit(Edit { from: work(Some(run)), to: work(None), field: None });
             workspace.report_removal(texts::PUZZLE_RESTARTED);
         }
@@ -142,10 +142,18 @@ impl Assignments {
     /// Called when the puzzle's diagram has loaded a run, and after each edit.
     pub fn set_puzzle_run(&mut self, workspace: &mut Workspace, link: &str) {
         if std::mem::take(&mut self.is_puzzle_loading) {
-            self.puzzle_start = workspace.page.restrictions.puzzle_run.is_none().then(|| link.to_owned());
+            self.puzzle_start =
+                workspace.page.hosting.assignment.puzzle_run.is_none().then(|| link.to_owned());
         }
         self.revision += 1;
-        if workspace.page.restrictions.puzzle_run.replace(link.to_owned()).is_some_and(|old| old != link) {
+        if workspace
+            .page
+            .hosting
+            .assignment
+            .puzzle_run
+            .replace(link.to_owned())
+            .is_some_and(|old| old != link)
+        {
             workspace.out.withdraw_undo();
         }
         self.grade_own(&mut workspace.out, link);

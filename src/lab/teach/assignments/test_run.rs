@@ -15,6 +15,7 @@ use super::solving::{Version, version};
 use crate::results::meters::numbers::Kind;
 use crate::state::page::job_queue::Batch;
 use crate::state::run::side::Side;
+use crate::state::views;
 use crate::state::workspace::Workspace;
 
 /// The replay starts this long before the first fault, or before the end of a run without faults.
@@ -70,7 +71,7 @@ impl Assignments {
     pub fn can_show_test(&self, workspace: &Workspace, index: usize, is_met: bool) -> bool {
         let goal = self.assignment.terms.goals.get(index);
         workspace.page.forbids(Permission::Faults)
-            && workspace.can_follow_requests()
+            && workspace.can_show(views::Kind::Request)
             && goal.is_some_and(|goal| !goal.is_budget() && (!is_met || goal.trial != Trial::Calm))
     }
 

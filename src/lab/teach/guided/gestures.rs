@@ -9,7 +9,7 @@ use netsplit_sim::sites::SiteAction;
 
 use super::Guided;
 use super::player::act;
-use crate::state::page::SceneMode;
+use crate::state::page::host::SceneMode;
 use crate::state::page::outbox::Tone;
 use crate::state::page::texts::FOLLOW_THE_BUTTONS;
 use crate::state::run::Run;
@@ -98,7 +98,7 @@ fn own_move(run: &Run) -> Option<&Action> {
 
 /// A dragged site stays where the user has put it.
 pub(super) fn keep_own_move(workspace: &Workspace, actions: &mut Vec<StepAction>) {
-    if workspace.page.restrictions.scene.movable_site.is_some()
+    if workspace.page.hosting.scene().is_some_and(|scene| scene.movable_site.is_some())
         && own_move(&workspace.runs[Side::A]).is_some()
     {
         actions.retain(|action| !matches!(action, StepAction::Do(action) if is_site_move(action)));

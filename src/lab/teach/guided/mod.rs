@@ -54,7 +54,7 @@ impl Guided {
 
     /// Like [`Self::current`], but only while the scene's page is shown.
     pub fn shown<'a>(&'a self, workspace: &'a Workspace) -> Option<(&'a Rc<Scene>, &'a Guide)> {
-        self.current(workspace).filter(|_| workspace.page.route.is_chapter())
+        self.current(workspace).filter(|_| workspace.page.hosting.scene().is_some())
     }
 
     pub fn scenes(&self) -> &[Rc<Scene>] {

@@ -34,7 +34,7 @@ impl Guided {
     pub(crate) fn follow_route(&mut self, workspace: &mut Workspace) {
         if let Route::Chapter { slug, .. } = workspace.page.route.clone() {
             self.open(workspace, slug.as_deref());
-        } else if workspace.page.route.is_lab()
+        } else if workspace.page.allowed().panels
             && workspace.scene.slug.is_some()
             && !workspace.restore_latest(None)
         {
@@ -54,7 +54,7 @@ impl Guided {
     fn open_fetched(&mut self, workspace: &mut Workspace, slug: Option<&str>) {
         if let Some(id) = slug.filter(|id| self.has_moved(id)) {
             // A presentation shows that page in a frame instead.
-            if !workspace.page.restrictions.is_presenting {
+            if workspace.page.hosting.slide.is_none() {
                 workspace.out.push(Effect::OpenScenePage(id.to_owned()));
             }
             return;
@@ -69,7 +69,7 @@ impl Guided {
             self.current(workspace).is_some_and(|(scene, guide)| !guide.dialogue(scene).is_over())
         };
         // A class always sees a scene from its beginning, and a finished scene starts again.
-        if workspace.page.restrictions.is_presenting
+        if workspace.page.hosting.slide.is_some()
             || !(is_open || workspace.restore_latest(Some(&scene.slug)) && is_unfinished(workspace))
         {
             workspace.archive_run();
@@ -103,7 +103,7 @@ impl Guided {
             }
             None => workspace.out.notify(Tone::Bad, texts::SCENES_NOT_LOADED),
         }
-        if workspace.page.route.is_chapter() && !self.scenes.is_empty() {
+        if workspace.page.hosting.scene().is_some() && !self.scenes.is_empty() {
             self.follow_route(workspace);
         }
     }
@@ -143,14 +143,17 @@ impl Guided {
             !scene.meters.is_empty() && guide.starts_at() == Time::ZERO
         };
         let is_whole = self.shown(workspace).is_some_and(is_whole);
-        workspace.page.restrictions.scene = self.mode(workspace);
-        if workspace.page.restrictions.scene.watches_key {
+        let mode = self.mode(workspace);
+        let watches_key = mode.watches_key;
+        workspace.page.hosting.set_scene(mode);
+        if watches_key {
             workspace.watch(workspace.runs[Side::A].session.scenario().seat.unwrap_or(Key::QUIET));
         }
         for &side in workspace.runs.sides() {
             let run = &mut workspace.runs[side];
             run.axis_span = time_scale::axis_span(run.session.scenario()).filter(|_| !is_whole);
-            (run.viewpoint, run.is_guided) = (viewpoint, workspace.page.route.is_chapter());
+            // Scenes refer to shards by letter, which the ring lacks.
+            (run.viewpoint, run.prefers_ring) = (viewpoint, Some(false));
             workspace.refresh(side);
         }
     }
@@ -425,8 +428,8 @@ mod tests {
     fn a_badge_explains_itself_without_stopping_the_scene() {
         let mut lab = open("strong-against-eventual");
         lab.dispatch(To::A, &|lab, _| lab.press_scene_button(Press::Go));
-        lab.explain.stepper.open(&mut lab.workspace, Side::B, Subject::OverwrittenWrite(OpId(0)));
-        assert!(lab.workspace.clock.playing && lab.explain.stepper.subject().is_none());
+        crate::explain::stepper::open(&mut lab.workspace, Side::B, Subject::OverwrittenWrite(OpId(0)));
+        assert!(lab.workspace.clock.playing && lab.subject().is_none());
         assert!(lab.workspace.out.notices().iter().any(|notice| notice.text.contains("concurrent write")));
     }
 

@@ -10,13 +10,12 @@ use netsplit_sim::time::Time;
 use super::list::{Kind, Slide, View};
 use super::{Present, Step};
 use crate::compare::trade::headings;
-use crate::state::page::SlideMode;
-use crate::state::page::downloads::Needs;
+use crate::state::downloads::Needs;
+use crate::state::page::host::SlideMode;
 use crate::state::page::panels::Panel;
-use crate::state::page::suffix::{
-    BEFORE, FULL, KEY, LAST_STEP, PERIOD, REQUEST, STEP, Suffix, TAB, WHY, YEAR,
-};
+use crate::state::page::suffix::{BEFORE, FULL, KEY, LAST_STEP, PERIOD, REQUEST, STEP, Suffix, TAB, WHY};
 use crate::state::run::side::Side;
+use crate::state::views;
 use crate::state::workspace::Workspace;
 
 /// The parts that explain an outcome.
@@ -45,6 +44,11 @@ pub(super) fn has_subject(view: &Suffix) -> bool {
     has_explanation(&view.without(&[STEP, LAST_STEP]))
 }
 
+/// Whether the view doesn't depend on the playhead.
+pub(super) fn is_timeless(view: &Suffix) -> bool {
+    views::Kind::in_link(view).any(|kind| kind.traits().is_timeless)
+}
+
 /// The request that a view follows, if it has been sent by the playhead.
 pub(super) fn followed<'a>(view: &Suffix, session: &'a Session) -> Option<&'a Operation> {
     session.cluster().history().operations.get(view.get(REQUEST)?.parse::<usize>().ok()?)
@@ -68,24 +72,39 @@ impl Present {
         self.pending_view.take()
     }
 
-    pub(crate) fn mode(&self) -> SlideMode {
+    /// `None` outside a presentation.
+    pub(crate) fn mode(&self) -> Option<SlideMode> {
         let hides_map = self.has_other_view();
-        SlideMode {
-            watches_key: self.on && !hides_map && self.showing.link.get(KEY).is_some(),
+        self.on.then(|| SlideMode {
+            hides_results: self.hides(),
             // With stops, the outcome is still in the future, and the class needs the load to predict it. But after a change of
             // design, the load is already a result.
             hides_load: self.hides()
                 && (self.showing.stops.is_empty() || self.showing.link.get(BEFORE).is_some()),
             hides_map,
-        }
+            has_captions: hides_map && !self.shows_outcome(),
+            watches_key: !hides_map && self.showing.link.get(KEY).is_some(),
+        })
     }
 
     /// The link's view, without a request that hasn't been sent by the playhead. The table waits for the last stop.
     pub(super) fn view_at_playhead(&self, workspace: &Workspace) -> Suffix {
         let request = followed(&self.showing.link, &workspace.runs[Side::A].session);
-        let is_last = self.showing.stop + 1 >= self.showing.stops.len();
+
         let view = self.showing.link.without(if request.is_some() { &[] } else { &[REQUEST] });
-        view.without(if is_last { &[] } else { &[BEFORE, PERIOD] })
+        view.without(if self.is_at_last_stop() { &[] } else { &[BEFORE, PERIOD] })
+    }
+
+    fn is_at_last_stop(&self) -> bool {
+        self.showing.stop + 1 >= self.showing.stops.len()
+    }
+
+    /// Whether the slide has a table, but hasn't come to it. A live change has a table of its own.
+    pub(crate) fn withholds_table(&self) -> bool {
+        self.on
+            && self.showing.link.get(BEFORE).is_some()
+            && !self.showing.is_live
+            && (self.hides() || !self.is_at_last_stop())
     }
 
     /// Whether the slide reaches its first stop step by step, instead of playing to it.
@@ -129,7 +148,7 @@ impl Present {
             || workspace.is_watching()
             || workspace.runs.is_comparing()
             || workspace.runs[Side::A].frame.nodes.len() > FEW_NODES
-            || self.showing.link.get(YEAR).is_some()
+            || is_timeless(&self.showing.link)
             || has_subject(&self.showing.link);
         needs_room && self.kind() == Kind::Runs && !self.has_other_view()
     }

@@ -133,7 +133,7 @@ fn is_open(workspace: &Workspace, timing: &Timing) -> bool {
         Scenario { bookmarks: open.bookmarks.clone(), ..run.scenario.clone() } == *open
     };
     let sides = workspace.runs.sides();
-    workspace.page.route.is_lab()
+    workspace.page.allowed().panels
         && sides.len() == timing.runs.len()
         && sides.iter().zip(&timing.runs).all(is_same)
 }

@@ -6,7 +6,7 @@ use netsplit_sim::time::Time;
 use super::link;
 use super::list::Slide;
 use super::timing::{self, Timing};
-use crate::state::page::suffix::{BEFORE, LAST_STEP, PERIOD, STEP, TAB, YEAR};
+use crate::state::page::suffix::{BEFORE, LAST_STEP, PERIOD, STEP, TAB};
 use crate::state::run::Run;
 use crate::state::run::account::incident::ChangeKind;
 use crate::state::run::side::Side;
@@ -37,8 +37,7 @@ pub(super) fn staged(slide: Slide, workspace: &Workspace) -> Slide {
         Some(request) => Some(timing::before_request(session, request.invoked)),
         None => timing::before_last_request(session).filter(|_| workspace.is_watching()),
     };
-    // A year doesn't depend on the run's faults, so it needs no playing.
-    if view.get(YEAR).is_some() && step.is_none() {
+    if link::is_timeless(&view) && step.is_none() {
         return slide;
     }
     if view.get(BEFORE).is_some() && step.is_none() {
@@ -78,9 +77,9 @@ mod tests {
     use crate::compare::trade::table::Table;
     use crate::compare::trade::tests::{try_remedies, until_idle};
     use crate::design::setup::headline::Phrase;
-    use crate::explain::stepper::Start;
     use crate::shell::tests::driver::Driver;
     use crate::shell::tests::{page, play_on, settle};
+    use crate::state::views::Start;
 
     fn three_cities(mode: &str) -> Lab {
         let mut lab = page("#/example/three-cities");
@@ -91,7 +90,7 @@ mod tests {
     }
 
     fn table(lab: &Lab) -> Option<Table> {
-        lab.compare.trade.table(lab.run(Side::A))
+        lab.table()
     }
 
     /// Presents two copies of the slide.
@@ -141,7 +140,7 @@ mod tests {
             assert_eq!(class.teach.present.showing().change.as_ref(), Some(&saved.designs));
             assert_eq!(class.teach.present.asked_at(), last_fault.unwrap_or(lab.run(Side::A).session.now()));
             assert_eq!(class.run(Side::A).cut_links().next().is_some(), has_faults);
-            assert!(class.page().restrictions.slide.hides_load, "it would give the answer away");
+            assert!(class.page().hosting.slide.unwrap().hides_load, "it would give the answer away");
             reveal(&mut class);
             assert_eq!(table(&class).as_ref(), Some(&saved));
             assert!(!class.compare.trade.has_button());
@@ -161,11 +160,9 @@ mod tests {
         let crashed = lab.run(Side::A).session.now();
         lab.act(Action::Crash(NodeId(0)));
         play_on(&mut lab, 4_000);
-        until_idle(&mut lab, |lab| lab.explain.open_steps(&mut lab.workspace, Start::Step(3)));
+        until_idle(&mut lab, |lab| lab.workspace.open_steps(Side::A, None, Start::Step(3)));
         let mut class = present(&mut lab);
-        let place = |lab: &Lab| {
-            (lab.explain.stepper.current().map(|(_, index)| index), lab.run(Side::A).session.now())
-        };
+        let place = |lab: &Lab| (lab.steps().map(|(_, index)| index), lab.run(Side::A).session.now());
         assert_eq!(place(&class), (None, crashed));
         reveal(&mut class);
         assert_eq!(place(&class), place(&lab));

@@ -5,14 +5,14 @@ use netsplit_content::catalogue::embed::EMBED_QUERY;
 
 use super::{Share, texts};
 use crate::design::setup::headline::note;
+use crate::state::downloads::Needs;
 use crate::state::page::Page;
-use crate::state::page::downloads::Needs;
+use crate::state::page::host;
 use crate::state::page::panels::Panel;
 use crate::state::page::route::{Embedded, Route};
-use crate::state::page::suffix::{
-    BEFORE, COLUMN, FULL, OVER, PERIOD, PIN, PLOTS, PREVIOUS, REQUEST, STEP, STOPS, YEAR,
-};
+use crate::state::page::suffix::{BEFORE, FULL, PIN, REQUEST, STEP};
 use crate::state::run::Run;
+use crate::state::views::Kind;
 use crate::state::workspace::Workspace;
 
 pub use netsplit_content::catalogue::embed::Host;
@@ -76,7 +76,8 @@ impl Share {
                 let route = Route::Embed(card.run.clone()?, card.embed.view);
                 let scenario = run.session.scenario();
                 let mut view = page.view.for_embed();
-                let has_subject = view.get(STEP).or(view.get(BEFORE)).or(view.get(YEAR)).is_some();
+                let has_subject = view.get(STEP).or(view.get(BEFORE)).is_some()
+                    || Kind::in_link(&view).any(|kind| kind.traits().is_timeless);
                 if has_recovery && card.embed.view == Embedded::Map && !has_subject {
                     view.add(STEP, &1);
                 }
@@ -107,12 +108,13 @@ pub fn whole_page(workspace: &Workspace) -> Option<String> {
         Route::Embed(code, _) => &Route::Run(code.clone()),
         route => route,
     };
-    // The lab opens with the embed's table of two designs, its pinned setting and its year.
-    let suffix = if page.route.is_embed() {
-        page.view.only(&[BEFORE, PERIOD, COLUMN, PIN, STOPS, PLOTS, OVER, YEAR, PREVIOUS]).after("")
+    // The lab opens with the embed's view. Its steps may have moved the playhead away from the address's moment.
+    let suffix = if matches!(page.hosting.host, host::Host::Embed) {
+        let kinds = Kind::ALL.into_iter().map(Kind::traits).filter(|traits| !traits.has_steps);
+        page.view.only(&kinds.flat_map(|traits| traits.parts).copied().collect::<Vec<_>>()).after("")
     } else {
         String::new()
     };
-    (page.is_embedded() && !page.is_part)
+    (page.is_embedded() && !page.hosting.is_part)
         .then(|| format!("{}{}{suffix}", page.base.trim_end_matches(EMBED_QUERY), route.print()))
 }

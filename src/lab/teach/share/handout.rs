@@ -16,7 +16,9 @@ use crate::state::page::Page;
 use crate::state::page::effect::Effect;
 use crate::state::page::saved_picture::file_name;
 use crate::state::run::side::Side;
+use crate::state::run::values::Wanted;
 use crate::state::run::{Accuracy, Run};
+use crate::state::views::Views;
 use crate::state::workspace::Workspace;
 
 const STYLE: &str = "@page{margin:12mm}body{max-width:186mm;margin:auto;font:11pt/1.3 Georgia,serif}h1{font-size:16pt}\
@@ -42,9 +44,9 @@ impl Handout<'_> {
     pub(crate) fn of_assignment(self, start: &str, like: &MapState, workspace: &Workspace) -> Option<Effect> {
         let mut run = Run::of(Session::open(start).ok()?.0);
         run.session.seek(Time(1_000_000_000), u64::MAX);
-        run.update(workspace.watched(), Accuracy::Fast);
+        run.update(Wanted { key: workspace.watched(), is_in_scene: false }, Accuracy::Fast);
         let (mut map, mut meters) = (like.same_view(Side::A), Meters::default());
-        map.follow(&run);
+        map.follow(&run, true);
         map.fit_run(&run, workspace);
         meters.update(Side::A, &mut run);
         let map = map.read_run(&run, workspace);
@@ -52,14 +54,14 @@ impl Handout<'_> {
         map.place_labels(&mut picture);
         let mut diagram = SpaceTime::default();
         diagram.update(&run, workspace.watched(), false);
-        Some(self.of_run(&run, &picture, &diagram))
+        Some(self.of_run(&run, &Views::default(), &picture, &diagram))
     }
 
-    pub(crate) fn of_run(self, run: &Run, map: &MapPicture, spacetime: &SpaceTime) -> Effect {
+    pub(crate) fn of_run(self, run: &Run, views: &Views, map: &MapPicture, spacetime: &SpaceTime) -> Effect {
         let Self { lines, address, draw, key } = self;
         let words = lines.iter().map(|line| escaped(line)).collect::<Vec<_>>().join("<br>");
         let [map_image, diagram] = [
-            netsplit_svg::flatten(&of_stage(draw, run, true, map, &[]).0),
+            netsplit_svg::flatten(&of_stage(draw, run, views, true, map, &[]).0),
             spacetime.slide(Vec::new(), super::texts::DIAGRAM).0,
         ]
         .map(|svg| format!("<img alt=\"\" src=\"data:image/svg+xml,{}\">", percent_encoded(&svg)));

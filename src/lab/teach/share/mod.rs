@@ -12,8 +12,8 @@ use std::cell::OnceCell;
 use netsplit_scenario::model::{Lock, Locks};
 use netsplit_sim::time::Time;
 
+use crate::state::downloads::Needs;
 use crate::state::page::Page;
-use crate::state::page::downloads::Needs;
 use crate::state::page::effect::Effect;
 use crate::state::page::outbox::{Outbox, Tone};
 use crate::state::page::route::Route;

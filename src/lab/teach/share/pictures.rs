@@ -5,7 +5,7 @@ use netsplit_sim::ids::OpId;
 
 use super::texts;
 use crate::design::setup::headline::sentence;
-use crate::design::sharding::ring::ring;
+use crate::design::sharding::ring;
 use crate::inspect::views::spacetime::SpaceTime;
 use crate::map::flights::Flight;
 use crate::map::picture::MapPicture;
@@ -13,6 +13,7 @@ use crate::state::geometry::Size;
 use crate::state::page::saved_picture::{Picture, file_name};
 use crate::state::run::Run;
 use crate::state::run::side::Side;
+use crate::state::views::Views;
 use crate::state::workspace::Workspace;
 use crate::units;
 
@@ -27,11 +28,12 @@ const RING: Size = Size { width: 560.0, height: 420.0 };
 pub(crate) fn of_stage(
     draw: DrawMap,
     run: &Run,
+    views: &Views,
     shows_results: bool,
     map: &MapPicture,
     flights: &[Flight],
 ) -> (String, Size) {
-    let ring = ring(run, shows_results, RING);
+    let ring = ring::of_run(run, views, shows_results, RING);
     (draw(map, flights, ring.as_ref()), stage_size(map, ring.as_ref()))
 }
 

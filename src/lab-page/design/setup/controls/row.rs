@@ -1,7 +1,7 @@
 //! One setting: label, field, slider, help.
 
 use netsplit_lab::design::setup::controls::{AppliesFrom, Control, Entry, Field};
-use netsplit_lab::state::page::downloads::Needs;
+use netsplit_lab::state::downloads::Needs;
 use web_sys::HtmlInputElement;
 
 use crate::design::setup::texts;

@@ -2,7 +2,7 @@
 
 pub(crate) mod browsing;
 
-use netsplit_lab::state::page::downloads::Needs;
+use netsplit_lab::state::downloads::Needs;
 use netsplit_lab::{design::setup, state::examples};
 
 use super::texts;
@@ -67,7 +67,7 @@ pub(crate) fn example_menu(lab: &Lab, handle: &Handle) -> Html {
     let title = if scenario.title.is_empty() { texts::CUSTOM_RUN } else { &scenario.title };
     let open = handle
         .to(To::A)
-        .needing(Needs::ALL_PROTOCOLS)
+        .needing(Needs::ANY_RUN)
         .enter(|lab, _, number| setup::examples::open(&mut lab.workspace, number.parse().unwrap_or(0)));
     let listed = lab.workspace.example().filter(|number| examples::ALL[*number].is_listed());
     let chosen = listed.map(|number| number.to_string()).unwrap_or_default();

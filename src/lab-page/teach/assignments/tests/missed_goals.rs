@@ -10,6 +10,7 @@ use netsplit_lab::teach::assignments::missed::Miss;
 use super::levels::{act, card, level, state};
 use super::*;
 use crate::shell::tests::picture;
+use netsplit_lab::explain::follow::Follow;
 
 /// Each level with its starting design, and with its typical mistake.
 fn failing_designs() -> impl Iterator<Item = (&'static str, Lab)> {
@@ -68,18 +69,21 @@ fn every_missed_goal_is_shown_on_the_design_and_at_the_end_of_its_replay() {
             assert!(!test.cause.is_empty() || victim.says.contains(" took "), "{id}");
             assert!(card(&mut lab).contains(&victim.says) && !lab.clock().playing, "{id}");
             assert_eq!(
-                lab.explain.follow.is_open(),
+                lab.workspace.views.explanation().is_some(),
                 matches!(miss.meter, Some(Kind::Latency { .. })),
                 "{id}"
             );
-            if !lab.explain.follow.is_open() {
+            if lab.workspace.views.explanation().is_none() {
                 assert_shown(&mut lab, miss, id);
                 act(&mut lab, Lab::follow_victim);
             }
-            let request = &lab.explain.follow.trace().expect(id).operation;
+            let request = &lab.works.get::<Follow>().unwrap().trace().expect(id).operation;
             assert!(victim.says.contains(&units::playhead(request.invoked)), "{id}: {victim:?}");
             act(&mut lab, Lab::return_to_design);
-            assert!(!lab.teach.assignments.has_ignored_faults() && !lab.explain.follow.is_open(), "{id}");
+            assert!(
+                !lab.teach.assignments.has_ignored_faults() && lab.workspace.views.explanation().is_none(),
+                "{id}"
+            );
         }
     }
 }

@@ -155,7 +155,7 @@ fn a_mistyped_goal_is_not_added() {
 fn leaving_a_puzzle_for_the_lab_closes_the_assignment() {
     let mut lab = fresh();
     lab.apply(Lab::assign_puzzle);
-    assert!(lab.page().route.is_page() && lab.assignment().is_some_and(|one| one.puzzle().is_some()));
+    assert!(!lab.page().has_map() && lab.assignment().is_some_and(|one| one.puzzle().is_some()));
     lab.apply(|lab| lab.open_address("#/lab", None));
     assert!(lab.page().has_tools() && lab.assignment().is_none());
 }

@@ -4,7 +4,7 @@ mod adding;
 mod entry;
 mod timing;
 
-use netsplit_lab::state::page::downloads::Needs;
+use netsplit_lab::state::downloads::Needs;
 use netsplit_lab::state::page::site_address;
 use netsplit_lab::teach::present::Draft;
 use wasm_bindgen::JsCast;

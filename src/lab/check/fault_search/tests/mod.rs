@@ -192,7 +192,7 @@ fn undo_the_panel_and_a_new_search_all_return_to_the_users_run() {
     lab.apply(Lab::replay_failure);
     lab.apply(|lab| lab.check.fault_search.return_to_own_run(&mut lab.workspace));
     settle(&mut lab);
-    assert_eq!((state(&lab), lab.explain.stepper.subject()), (own.clone(), None));
+    assert_eq!((state(&lab), lab.subject()), (own.clone(), None));
 
     lab.apply(Lab::replay_failure);
     find(&mut lab, "converges", "partitions", 1);

@@ -75,20 +75,17 @@ fn replayed(lab: &mut Lab, found: &Counterexample) -> (Finding, BTreeSet<&'stati
         let is_drawn =
             |step: &Step| step.at <= now && expected(step, &map).is_some_and(|(.., is_drawn)| is_drawn);
         drawn.extend((0..script.len()).filter(|index| is_drawn(&script[*index])));
-        shown.extend(lab.explain.stepper.current().map(|(finding, index)| finding.steps[index].at));
+        shown.extend(lab.steps().map(|(finding, index)| finding.steps[index].at));
         lab.tick(FRAME_MS.into(), &mut || true);
         real_ms += FRAME_MS;
         assert!(real_ms < 60_000, "the replay doesn't end: {about}");
     }
     lab.tick(FRAME_MS.into(), &mut || true);
     assert!(real_ms >= 2_000 && !lab.clock().playing, "{real_ms} ms: {about}");
-    assert!(
-        matches!(lab.explain.stepper.subject(), Some(Subject::Violation(name)) if name == found.promise),
-        "{about}"
-    );
+    assert!(matches!(lab.subject(), Some(Subject::Violation(name)) if name == found.promise), "{about}");
 
     let why = explanation(lab).unwrap_or_else(|| panic!("no explanation: {about}"));
-    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
+    lab.apply(|lab| lab.workspace.close_explanation());
     crate::shell::tests::settle(lab);
     assert_eq!(Some(lab.run(Side::A).session.hash()), shared.hash, "{about}");
     if std::env::var("DUMP").is_ok() {

@@ -2,12 +2,12 @@
 
 use super::view::View;
 use crate::Lab;
-use crate::compare::pin::Column;
+use crate::compare::pin::switch_to;
 use crate::compare::pin::tests::{hash, open, pin, slide};
 use crate::compare::trade::tests::{first_screen, row, try_remedies};
 use crate::shell::tests::driver::Driver;
 use crate::state::page::emphasis::plain;
-use crate::state::run::side::Side;
+use crate::state::views::Kind;
 
 fn pinned(name: &str) -> Lab {
     let mut lab = first_screen(3_000);
@@ -17,7 +17,7 @@ fn pinned(name: &str) -> Lab {
 }
 
 fn trend(lab: &Lab) -> View {
-    lab.compare.pin.trend(lab.run(Side::A)).unwrap()
+    lab.trend().unwrap()
 }
 
 fn headline(lab: &mut Lab) -> String {
@@ -32,8 +32,10 @@ fn a_trend_plots_the_gain_and_the_price_with_the_tables_figures() {
     assert!(is_final && (7..=8).contains(&stops.len()));
     assert_eq!(plots.iter().map(|plot| plot.id).collect::<Vec<_>>(), ["read-ms", "stale"]);
     let own = stops.iter().position(|stop| stop.is_current).unwrap();
-    assert_eq!([0, own].map(|stop| plots[0].points[stop].as_ref().unwrap().0), row(&lab, "read-ms"));
     let said = headline(&mut lab);
+    lab.apply(|lab| switch_to(&mut lab.workspace, Kind::Table));
+    try_remedies(&mut lab);
+    assert_eq!([0, own].map(|stop| plots[0].points[stop].as_ref().unwrap().0), row(&lab, "read-ms"));
     assert!(said.contains(" ms without a cache. But ") && said.ends_with("are stale, not 0%."), "{said}");
 }
 
@@ -50,9 +52,9 @@ fn a_link_keeps_the_column_and_an_older_one_opens_on_its_table() {
     slide(&mut lab, 500.0);
     let link = hash(&lab);
     assert_eq!(headline(&mut open(&link)), headline(&mut lab));
-    assert_eq!(open(&link.replace("&column=trend", "")).compare.pin.column(), Column::Table);
-    lab.apply(|lab| lab.compare.pin.show(Column::Meters));
-    assert_eq!(open(&hash(&lab)).compare.pin.column(), Column::Meters);
+    assert_eq!(open(&link.replace("&column=trend", "")).workspace.top(), Kind::Table);
+    lab.apply(|lab| switch_to(&mut lab.workspace, Kind::Meters));
+    assert_eq!(open(&hash(&lab)).workspace.top(), Kind::Meters);
 }
 
 #[test]

@@ -2,6 +2,12 @@
 
 use netsplit_texts::texts;
 
+// The clients' cards.
+texts! {
+    one_in_stale(reads) = "1\u{a0}in\u{a0}{reads} stale";
+    MOSTLY_STALE = "mostly stale";
+}
+
 // The plots.
 texts! {
     STALE = "Stale reads";

@@ -6,8 +6,8 @@ use netsplit_chart::{Axis, Plot};
 use netsplit_texts::capitalised;
 
 use super::plotted::{self, Plotted};
-use super::{Point, Trend, texts};
-use crate::compare::pin::Pin;
+use super::{Point, Series, Trend, texts};
+use crate::compare::pin::stops;
 use crate::design::setup::controls::{Control, Field};
 use crate::results::meters::numbers::Tone;
 use crate::results::status::result::Headline;
@@ -74,7 +74,7 @@ fn elsewhere(control: &Control, value: f64) -> String {
     }
 }
 
-impl Trend {
+impl Series {
     fn own(&self) -> Option<&Tried> {
         self.points[self.current].tried()
     }
@@ -87,9 +87,9 @@ impl Trend {
     }
 
     /// Empty if nothing is known to change.
-    fn changing(&self, named: &str) -> Vec<(Plotted, Option<Target>)> {
+    fn changing(&self) -> Vec<(Plotted, Option<Target>)> {
         let chosen = || Some(plotted::between([self.ends()?[0].tried()?, self.ends()?[1].tried()?]));
-        let named = plotted::named(named);
+        let named = plotted::named(self.pin.options.get(suffix::PLOTS).unwrap_or_default());
         if named.is_empty() {
             chosen().unwrap_or_default().into_iter().map(|one| (one, None)).collect()
         } else {
@@ -159,18 +159,15 @@ impl Trend {
     }
 }
 
-impl Pin {
-    fn named_plots(&self) -> &str {
-        self.options.get(suffix::PLOTS).unwrap_or_default()
-    }
-
+impl Trend {
     /// `None` until the run's own value has been tried.
-    pub fn trend(&self, run: &Run) -> Option<View> {
-        let (trend, (control, positions, _)) = (self.trend.as_ref()?, self.stops(run)?);
+    pub fn view(&self, run: &Run) -> Option<View> {
+        let trend = self.series.as_ref()?;
+        let (control, positions, _) = stops::of(&trend.pin, run)?;
         let (own, (divisor, unit)) = (trend.own()?, unit(&control, trend.points.last()?.value));
         let labels = trend.points.iter().map(|point| units::tick(point.value / divisor));
         let axis = Some(labels.collect::<Vec<_>>()).filter(|labels| labels.len() > 1).map(Axis::stops)?;
-        let mut plotted = trend.changing(self.named_plots());
+        let mut plotted = trend.changing();
         plotted.extend(plotted.is_empty().then(|| (Plotted::latency(own), None)));
         let stop = |(index, ((x, label), point)): (usize, (&(f64, String), &Point))| Stop {
             label: label.clone(),
@@ -189,14 +186,14 @@ impl Pin {
         })
     }
 
-    pub(crate) fn headline(&self, run: &Run) -> Headline {
+    pub(super) fn summary(&self, run: &Run) -> Headline {
         let plain = |text: &str| Status::new(status::Tone::Plain, text).into();
-        match self.trend.as_ref() {
+        match &self.series {
             Some(trend) if trend.has_failed => plain(texts::NO_WORKER),
             Some(trend) if matches!(trend.points[trend.current].outcome, Some(None)) => {
                 plain(texts::CANT_TRY)
             }
-            Some(trend) => match self.sentences(trend, run) {
+            Some(trend) => match Self::sentences(trend, run) {
                 Some(text) => plain(&text),
                 None => plain(if trend.missing() == 0 { texts::NO_REQUESTS } else { texts::TRYING }),
             },
@@ -205,11 +202,10 @@ impl Pin {
     }
 
     /// They compare the run's own value with the first stop, or at the first stop with the last.
-    fn sentences(&self, trend: &Trend, run: &Run) -> Option<String> {
-        let ((control, ..), [first, last], own) = (self.stops(run)?, trend.ends()?, trend.own()?);
+    fn sentences(trend: &Series, run: &Run) -> Option<String> {
+        let ((control, ..), [first, last], own) = (stops::of(&trend.pin, run)?, trend.ends()?, trend.own()?);
         let other = if first.value == trend.points[trend.current].value { last } else { first };
-        let (plots, before, there) =
-            (trend.changing(self.named_plots()), other.tried()?, elsewhere(&control, other.value));
+        let (plots, before, there) = (trend.changing(), other.tried()?, elsewhere(&control, other.value));
         let clause = |plotted: Plotted| Some(plotted.clause(own, plotted.value(own)?));
         let Some(&(main, target)) = plots.first() else {
             let latency = Plotted::latency(own);

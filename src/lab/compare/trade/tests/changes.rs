@@ -8,6 +8,7 @@ use crate::design::membership::{Newcomer, Place};
 use crate::design::setup::controls::Entry;
 use crate::design::setup::headline::Phrase;
 use crate::state::page::panels::Panel;
+use crate::state::views::Kind;
 
 fn choose(lab: &mut Lab, phrase: Phrase, id: &str) {
     lab.choose_in_sentence(phrase, id);
@@ -21,17 +22,12 @@ fn set(lab: &mut Lab, name: &str, value: f64) {
 }
 
 fn headings(lab: &Lab) -> [String; 2] {
-    lab.compare
-        .trade
-        .table(lab.run(Side::A))
-        .expect("the table is open")
-        .designs
-        .map(|name| name.replace('\u{a0}', " "))
+    lab.table().expect("the table is open").designs.map(|name| name.replace('\u{a0}', " "))
 }
 
 /// The rows that are shown. A grey one is in brackets.
 fn rows(lab: &Lab) -> String {
-    let rows = lab.compare.trade.table(lab.run(Side::A)).expect("the table is open").rows;
+    let rows = lab.table().expect("the table is open").rows;
     let ids =
         rows.iter().map(|row| if row.is_different { row.id.to_owned() } else { format!("({})", row.id) });
     ids.collect::<Vec<_>>().join(" ")
@@ -102,11 +98,11 @@ fn a_shorter_heartbeat_applies_at_the_playhead_and_makes_no_difference() {
     assert!(headline(&mut lab).starts_with("No measurable difference. This change may matter"));
     assert_eq!(rows(&lab), "(write-ms) (visible-ms) (stale)");
     assert_eq!(headings(&lab), ["Heartbeat interval: 110 ms", "Heartbeat interval: 50 ms"]);
-    let table = lab.compare.trade.table(lab.run(Side::A));
+    let table = lab.table();
     assert_eq!(table.as_ref().map(|table| table.period.sent().from), Some(Time::ZERO + Span::from_s(7)));
     assert_eq!(lab.run(Side::A).session.scenario().script.len(), 1);
     let opened = by_link(&lab.workspace.address().expect("it fits"));
-    assert_eq!(opened.compare.trade.table(opened.run(Side::A)), table);
+    assert_eq!(opened.table(), table);
 }
 
 #[test]
@@ -143,10 +139,7 @@ fn the_left_column_stays_within_one_phrase_or_one_visit_to_settings() {
     ] {
         lab.choose_in_sentence(phrase, id);
         lab.tick(0.0, &mut || true);
-        assert!(
-            lab.compare.trade.table(lab.run(Side::A)).is_none_or(|table| table.is_outdated)
-                || id == "synchronous"
-        );
+        assert!(lab.table().is_none_or(|table| table.is_outdated) || id == "synchronous");
         try_remedies(&mut lab);
         assert_eq!(headings(&lab), expected);
     }
@@ -163,7 +156,7 @@ fn the_left_column_stays_within_one_phrase_or_one_visit_to_settings() {
 fn the_keys_that_sharding_adds_apply_to_both_columns_and_a_dropped_replica_is_named() {
     let mut lab = first_screen(5_000);
     choose(&mut lab, Phrase::Sharding, "range");
-    let designs = lab.compare.trade.designs.as_ref().expect("the table is open");
+    let designs = lab.workspace.views.designs().expect("the table is open");
     assert!(designs.previous.keys > 6 && designs.previous.keys == lab.run(Side::A).session.scenario().keys);
     assert_eq!(headings(&lab), ["No sharding", "Range sharding"]);
     assert!(headline(&mut lab).contains("Each key has 2 replicas, not 3."), "{}", headline(&mut lab));
@@ -184,10 +177,10 @@ fn an_event_or_other_requests_leave_no_table() {
     for (number, change) in changes.into_iter().enumerate() {
         let mut lab = first_screen(3_000);
         choose(&mut lab, Phrase::Replication, "semisynchronous");
-        assert!(lab.compare.trade.has_table());
+        assert!(lab.table().is_some());
         change(&mut lab);
         try_remedies(&mut lab);
-        assert!(!lab.compare.trade.has_table() && !lab.compare.trade.awaits_table(), "change {number}");
+        assert!(lab.table().is_none() && !lab.workspace.views.has(Kind::Table), "change {number}");
     }
 }
 
@@ -196,10 +189,10 @@ fn a_resize_that_drops_a_fault_and_an_assignment_get_no_table() {
     let mut lab = first_screen(3_000);
     lab.act(Action::Crash(NodeId(2)));
     choose(&mut lab, Phrase::Nodes, "2");
-    assert!(!lab.compare.trade.has_table());
-    lab.workspace.page.restrictions.assignment = Some(String::new());
+    assert!(lab.table().is_none());
+    lab.workspace.page.hosting.assignment.code = Some(String::new());
     choose(&mut lab, Phrase::Replication, "raft");
-    assert!(!lab.compare.trade.has_table());
+    assert!(lab.table().is_none());
 }
 
 #[test]
@@ -214,10 +207,10 @@ fn a_switch_during_an_incident_replays_it_with_the_buttons_table() {
     // The playhead is before the fault now, but the second switch still covers it.
     lab.choose_in_sentence(Phrase::Replication, "multi-leader");
     run_trials(&mut lab);
-    assert!(lab.compare.trade.table(lab.run(Side::A)).is_some_and(|table| table.is_counting));
+    assert!(lab.table().is_some_and(|table| table.is_counting));
     let frames = (0..1_000).take_while(|_| (lab.tick(20.0, &mut || true), lab.clock().playing).1).count();
     assert!((200..=310).contains(&frames), "about six seconds: {frames}");
-    assert_eq!(lab.compare.trade.table(lab.run(Side::A)), pressed.compare.trade.table(pressed.run(Side::A)));
+    assert_eq!(lab.table(), pressed.table());
     assert!(headline(&mut lab).starts_with("Everyone is served. "), "{}", headline(&mut lab));
 }
 
@@ -246,6 +239,7 @@ fn the_left_column_survives_a_pinned_sliders_return_to_it() {
     let mut lab = first_screen(3_000);
     lab.compare.pin.touch(&lab.workspace.runs[Side::A], "cache_ms");
     lab.apply(|lab| lab.compare.pin.pin(&mut lab.workspace));
+    lab.apply(|lab| lab.workspace.close_view(Kind::Trend));
     let left = ["1", "0", "2"].map(|position| {
         lab.apply(|lab| lab.move_pin(position));
         try_remedies(&mut lab);

@@ -61,7 +61,7 @@ fn under_the_faster_design_a_drag_changes_only_when_writes_are_visible() {
     assert_ne!(offered(&mut lab), "Respond faster");
     let headline = headline(&mut lab);
     assert!(
-        !lab.compare.trade.has_table() && headline.starts_with("A write is visible everywhere after "),
+        lab.table().is_none() && headline.starts_with("A write is visible everywhere after "),
         "{headline}"
     );
     let pair = lab.compare.trade.drag.as_ref().and_then(|drag| drag.pair()).expect("it has been tried");

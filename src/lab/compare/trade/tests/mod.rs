@@ -117,7 +117,7 @@ fn details(lab: &Lab) -> &str {
 
 /// The previous design's value and the current one's.
 pub(crate) fn row(lab: &Lab, id: &str) -> [f64; 2] {
-    let table = lab.compare.trade.table(lab.run(Side::A)).expect("the table is open");
+    let table = lab.table().expect("the table is open");
     let row = table.rows.into_iter().find(|row| row.id == id).expect("it has this row");
     row.cells.map(|cell| cell.value.unwrap_or(f64::NAN))
 }
@@ -176,7 +176,7 @@ fn clicks_to_the_trade(link: [u16; 2], at_ms: u64) -> usize {
         labels.push(format!("{label:?}: {}", details(&lab)));
         assert!(label.is_some(), "{link:?} at {at_ms} ms: {labels:?}");
         press(&mut lab);
-        if lab.compare.trade.has_table() && row(&lab, "failed")[0] > 0.0 && row(&lab, "stale")[1] > 0.0 {
+        if lab.table().is_some() && row(&lab, "failed")[0] > 0.0 && row(&lab, "stale")[1] > 0.0 {
             return clicks;
         }
         try_remedies(&mut lab);
@@ -305,7 +305,12 @@ fn a_design_without_a_measured_price_names_the_guarantee_that_it_gives_up() {
     let mut lab = cut_off_tokyo();
     try_remedies(&mut lab);
     press(&mut lab);
-    let before = &lab.compare.trade.shown.as_ref().expect("the table is open").outcomes[0];
+    let before = &lab
+        .works
+        .get::<super::two_designs::TwoDesigns>()
+        .and_then(|one| one.shown.as_ref())
+        .expect("the table is open")
+        .outcomes[0];
     let mut weaker = before.clone();
     weaker.outcome.keeps_reads_fresh = false;
     assert_eq!(offer::gain_and_price(None, Pair { before, after: before }), "");
@@ -323,7 +328,7 @@ fn the_table_counts_writes_that_were_overwritten_without_a_fault_but_they_start_
     play_on(&mut lab, 6_000);
     assert_eq!(offered(&mut lab), "Keep reads fresh");
     press(&mut lab);
-    let table = lab.compare.trade.table(lab.run(Side::A)).expect("it is open");
+    let table = lab.table().expect("it is open");
     let lost = &table.rows.iter().find(|row| row.id == "lost").expect("it is shown").cells[0];
     assert!(lost.value > Some(5.0) && lost.note.starts_with("overwritten"), "{lost:?}");
     assert_ne!(offered(&mut lab), "Keep every write");

@@ -120,7 +120,10 @@ fn the_cards_of_equal_clients_average_to_the_availability_meter() {
     let meter = 100.0 * lab.meters_view().meters[2].headline.number.value().expect("it has a number");
     let run = lab.run(Side::A);
     let served = |(client, state): (u16, &ClientState)| {
-        client_label(run, ClientId(client), state.trouble?).strip_suffix("% served")?.parse::<f64>().ok()
+        client_label(lab.map(Side::A), ClientId(client), state.trouble?)
+            .strip_suffix("% served")?
+            .parse::<f64>()
+            .ok()
     };
     let cards: Vec<f64> = (0..).zip(&run.account.clients).filter_map(served).collect();
     assert!(

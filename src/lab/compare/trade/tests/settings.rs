@@ -55,7 +55,7 @@ fn a_locked_workload_and_an_assignment_get_no_client_failover() {
         play_on(&mut locked, 2_000);
         assert_eq!(offered(&mut locked) == "Let Ada use London", expected);
     }
-    lab.workspace.page.restrictions.assignment = Some(String::new());
+    lab.workspace.page.hosting.assignment.code = Some(String::new());
     assert!(super::super::remedy::settings(&lab.workspace).is_empty());
 }
 

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::design::setup::headline::Phrase;
+use crate::state::views::Kind;
 use crate::state::workspace::trials::Trials;
 
 fn with_two_cores() -> Lab {
@@ -20,7 +21,7 @@ fn the_tables_designs_come_first_on_a_worker_each_and_no_design_is_tried_twice()
     let links = tasks.concat();
     assert!(links.iter().enumerate().all(|(place, link)| !links[..place].contains(link)));
     press(&mut lab);
-    assert!(lab.compare.trade.has_table() && try_remedies(&mut lab).is_empty());
+    assert!(lab.table().is_some() && try_remedies(&mut lab).is_empty());
 }
 
 #[test]
@@ -31,7 +32,7 @@ fn an_open_menu_tries_the_present_design_in_advance() {
     assert_eq!(try_remedies(&mut lab).concat().len(), 1);
     lab.choose_in_sentence(Phrase::Replication, "raft");
     assert_eq!(try_remedies(&mut lab).concat().len(), 1);
-    assert!(lab.compare.trade.has_table());
+    assert!(lab.table().is_some());
 }
 
 #[test]
@@ -42,8 +43,8 @@ fn a_table_whose_worker_does_not_load_ends_with_a_notice() {
     lab.apply(|lab| lab.on_worker_lost(JobQueue::Trials(1), Vec::new()));
     lab.tick(0.0, &mut || true);
     assert!(lab.workspace.out.notices()[0].text.contains("couldn’t be compared"));
-    assert!(!lab.compare.trade.awaits_table() && !lab.is_animating());
+    assert!(!lab.workspace.views.has(Kind::Table) && !lab.is_animating());
     lab.choose_in_sentence(Phrase::Replication, "quorum");
     try_remedies(&mut lab);
-    assert!(lab.compare.trade.has_table());
+    assert!(lab.table().is_some());
 }

@@ -13,8 +13,8 @@ use netsplit_sim::setup::{Mix, Pace};
 use netsplit_sim::sites::SiteAction;
 
 use super::*;
-use crate::compare::trade::designs::Designs;
 use crate::compare::trade::period;
+use crate::state::views::Designs;
 
 use crate::state::worker::tests::Pool;
 
@@ -54,9 +54,15 @@ fn of_table(lab: &mut Lab) -> Figures {
     lab.tick(0.0, &mut || true);
     let run = &lab.workspace.runs[Side::A];
     let previous = run.session.scenario().clone();
-    lab.compare.trade.designs = Some(Designs::new(run, previous, TRIAL.period, period::changed(run)));
+    lab.workspace.open_table(Designs::new(run, previous, TRIAL.period, period::changed(run)));
     try_remedies(lab);
-    let totals = lab.compare.trade.shown.as_ref().expect("the table is open").outcomes[1].totals();
+    let totals = lab
+        .works
+        .get::<crate::compare::trade::two_designs::TwoDesigns>()
+        .and_then(|one| one.shown.as_ref())
+        .expect("the table is open")
+        .outcomes[1]
+        .totals();
     let stale = row(lab, "stale")[1] / totals.reads as f64;
     [totals.write_latency.ms, Some(stale), Some(totals.discarded as f64)]
 }

@@ -160,9 +160,8 @@ pub(super) fn move_to(workspace: &mut Workspace, side: Side, cities: &[&str]) {
     mode_of(&workspace.runs[side]).inspect(|mode| mode.apply(&mut new));
     templates::fit_to_distances(&mut new);
     let old_timeouts = Timeouts::of(&workspace.runs[side].session);
-    let watched = workspace.chosen_key();
-    if workspace.allows(side, Lock::Protocol) && workspace.allows(side, Lock::Move) && workspace.load(new) {
-        workspace.choose_key(watched);
+
+    if workspace.allows(side, Lock::Protocol) && workspace.allows(side, Lock::Move) && workspace.reload(new) {
         workspace.example = None;
         workspace.warm_up();
         workspace.push_address();

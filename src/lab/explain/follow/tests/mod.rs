@@ -6,7 +6,7 @@ use netsplit_scenario::format::text;
 use netsplit_scenario::request_trace::Spent;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{Call, CallKind, Operation};
-use netsplit_sim::ids::{Key, NodeId, Value};
+use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
 use netsplit_sim::time::Span;
 
 use super::arrows::{Arrows, Look};
@@ -15,10 +15,11 @@ use super::*;
 use crate::results::meters::strips::latency_y;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{BASE, lab, page, play_on, settle};
+use crate::state::downloads::Needs;
 use crate::state::geometry::{Point, Size};
-use crate::state::page::downloads::Needs;
 use crate::state::run::causes::Subject;
 use crate::state::run::selection::Target;
+use crate::state::views::Kind;
 use crate::{Lab, Preferences, To};
 
 const ADA: ClientId = ClientId(0);
@@ -60,7 +61,7 @@ fn silent(acks: u8) -> Lab {
 /// Runs frames until the view is up to date.
 fn draw(lab: &mut Lab) {
     lab.tick(0.0, &mut || true);
-    while lab.clock().rebuilding || lab.explain.follow.is_advancing() {
+    while lab.clock().rebuilding || lab.works.get::<Follow>().is_some_and(Work::is_busy) {
         lab.tick(0.0, &mut || true);
     }
 }
@@ -76,7 +77,7 @@ fn send(lab: &mut Lab, client: ClientId) {
 }
 
 fn go_to_end(lab: &mut Lab) {
-    lab.apply(|lab| lab.explain.follow.go_to_end(&mut lab.workspace));
+    lab.apply(|lab| lab.with_work(Follow::go_to_end));
     draw(lab);
 }
 
@@ -88,7 +89,9 @@ fn click(lab: &mut Lab, client: ClientId) {
 }
 
 fn trace(lab: &Lab) -> &RequestTrace {
-    lab.explain.follow.trace().unwrap_or_else(|| panic!("no trace: {:?}", lab.explain.follow.followed()))
+    lab.follow()
+        .trace()
+        .unwrap_or_else(|| panic!("no trace: {:?}", lab.works.get::<Follow>().map(|follow| &follow.followed)))
 }
 
 fn operations(lab: &Lab) -> &[Operation] {
@@ -96,7 +99,7 @@ fn operations(lab: &Lab) -> &[Operation] {
 }
 
 fn arrows(lab: &Lab) -> Arrows {
-    lab.explain.follow.arrow_plan(lab.map(Side::A), lab.maps[Side::A].size()).expect("a trace").lay_out()
+    lab.follow().arrow_plan(lab.map(Side::A), lab.maps[Side::A].size()).expect("a trace").lay_out()
 }
 
 fn notice(lab: &Lab) -> &str {
@@ -120,15 +123,12 @@ fn a_click_follows_a_client_a_second_opens_its_menu_and_done_resumes() {
     assert!(!lab.picture(Side::A).dimmed.contains(&BO.into()));
     click(&mut lab, BO);
     assert_eq!(lab.maps[Side::A].menu(), Some(Target::Endpoint(BO.into())));
-    lab.apply(|lab| lab.explain.follow.close(&mut lab.workspace));
+    lab.apply(|lab| lab.workspace.close_explanation());
     assert!(lab.clock().playing && lab.picture(Side::A).dimmed.is_empty());
 
     let mut lab = silent(1);
     click(&mut lab, ADA);
-    assert!(
-        !lab.explain.follow.is_open() && lab.maps[Side::A].menu().is_some(),
-        "there is nothing to follow"
-    );
+    assert!(!lab.shows(Kind::Request) && lab.maps[Side::A].menu().is_some(), "there is nothing to follow");
 }
 
 #[test]
@@ -145,7 +145,7 @@ fn a_request_sent_while_paused_is_played_to_its_end_and_described() {
         [(1, "Ada to Ashburn"), (2, "Ashburn to London"), (3, "London to Ashburn"), (4, "Ashburn to Ada")]
     );
     assert_eq!(waterfall.others, ["Not waited for (dashed arrows): Ashburn to Tokyo and back."]);
-    let caption = lab.explain.follow.caption(run);
+    let caption = lab.follow().caption(run);
     assert!(caption.main.starts_with("The network took "), "{caption:?}");
     assert!(caption.detail.starts_with("2 messages between Ashburn and London took "), "{caption:?}");
     assert_eq!(arrows(&lab).stop, None);
@@ -155,7 +155,7 @@ fn a_request_sent_while_paused_is_played_to_its_end_and_described() {
 fn the_caption_adds_up_all_links_between_two_sites() {
     let mut lab = silent(1);
     send(&mut lab, BO);
-    let caption = lab.explain.follow.caption(lab.run(Side::A));
+    let caption = lab.follow().caption(lab.run(Side::A));
     assert!(caption.detail.starts_with("4 messages between Ashburn and London took "), "{caption:?}");
 }
 
@@ -168,9 +168,9 @@ fn a_failed_request_shows_its_loss_and_where_it_stopped() {
     assert_eq!(stop.map(|stop| stop.endpoint), Some(node(1)));
     let lost = arrows.iter().map(|arrow| &arrow.route).filter(|route| route.look == Look::Lost);
     assert_eq!(lost.map(|route| (route.from, route.to)).collect::<Vec<_>>(), [(node(1), node(3))]);
-    let waterfall = Waterfall::of(lab.run(Side::A), trace(&lab), lab.explain.follow.route());
+    let waterfall = Waterfall::of(lab.run(Side::A), trace(&lab), lab.follow().route());
     assert!(waterfall.stop.iter().any(|sentence| sentence.contains("from Ashburn to Tokyo was lost")));
-    let caption = lab.explain.follow.caption(lab.run(Side::A));
+    let caption = lab.follow().caption(lab.run(Side::A));
     assert!(caption.main == waterfall.stop[0] && caption.detail.starts_with("Waiting took "), "{caption:?}");
 }
 
@@ -194,7 +194,7 @@ fn the_map_and_the_waterfall_agree_in_every_example_and_at_every_size() {
         };
         lab.dispatch(To::A, &|lab, _| lab.send_and_follow(ADA, call));
         draw(&mut lab);
-        let waterfall = Waterfall::of(lab.run(Side::A), trace(&lab), lab.explain.follow.route());
+        let waterfall = Waterfall::of(lab.run(Side::A), trace(&lab), lab.follow().route());
         let sum = |bars: &mut dyn Iterator<Item = Span>| bars.map(|span| span.0).sum::<u64>();
         assert_eq!(
             sum(&mut waterfall.rows.iter().map(|row| row.bar.duration)),
@@ -253,8 +253,9 @@ fn a_point_on_a_meter_follows_the_nearest_request_of_its_row() {
             let mut point = meter.strip.point_at(meter.kind, view.axis, x, y);
             // A fast write may be nearer to the line of reads.
             point.kind = meter.kind;
-            follow(&mut lab, &Choice::Nearest(point));
-            assert_eq!(lab.explain.follow.operation(), Some(operation.id), "{:?}", meter.kind);
+            lab.apply(|lab| lab.follow_nearest(&point));
+            draw(&mut lab);
+            assert_eq!(lab.followed_operation(), Some(operation.id), "{:?}", meter.kind);
         }
     }
 }
@@ -279,7 +280,7 @@ fn next_request_stays_with_the_client_and_plays_on_if_it_has_to() {
     follow(&mut lab, &Choice::Next);
     assert_eq!(trace(&lab).operation.client, BO);
     follow(&mut lab, &Choice::Next);
-    assert_eq!((notice(&lab), lab.explain.follow.operation()), (texts::NO_LATER_REQUEST, Some(OpId(1))));
+    assert_eq!((notice(&lab), lab.followed_operation()), (texts::NO_LATER_REQUEST, Some(OpId(1))));
     assert_eq!(lab.run(Side::A).session.now(), now);
 }
 
@@ -294,11 +295,11 @@ fn scrubbing_shows_the_request_as_it_was_at_the_playhead() {
     assert_eq!(arrows(&lab).stop, None);
     lab.scrub(Time(1_000));
     draw(&mut lab);
-    assert_eq!(lab.explain.follow.followed(), Some(&Followed::NotSent));
+    assert_eq!(lab.works.get::<Follow>().map(|follow| &follow.followed), Some(&Followed::NotSent));
     assert!(!lab.workspace.address().expect("a link").contains("request="));
     go_to_end(&mut lab);
     assert_eq!(trace(&lab), &whole);
-    assert_eq!(lab.explain.follow.reason_to_go_to_end(lab.run(Side::A)), None);
+    assert_eq!(lab.follow().reason_to_go_to_end(lab.run(Side::A)), None);
 }
 
 #[test]
@@ -308,10 +309,10 @@ fn a_changed_past_never_shows_another_request_under_the_same_number() {
     let sent = trace(&lab).clone();
     play_on(&mut lab, 1_000);
     lab.undo();
-    assert_eq!(lab.explain.follow.trace(), None, "the old trace is dropped before the next frame");
+    assert_eq!(lab.follow().trace(), None, "the old trace is dropped before the next frame");
     draw(&mut lab);
     assert!(operations(&lab).len() > sent.operation.id.index());
-    assert_eq!(lab.explain.follow.followed(), Some(&Followed::Gone));
+    assert_eq!(lab.works.get::<Follow>().map(|follow| &follow.followed), Some(&Followed::Gone));
     lab.redo();
     draw(&mut lab);
     assert_eq!(trace(&lab).parts, sent.parts);
@@ -334,16 +335,16 @@ fn a_gesture_another_run_why_and_a_comparison_close_the_view() {
             lab.move_pointer(Point::new(at.x + 40.0, at.y));
         },
         |lab| lab.open_example(1),
-        |lab| lab.explain.stepper.open(&mut lab.workspace, Side::A, Subject::Unserved(OpId(0))),
+        |lab| crate::explain::stepper::open(&mut lab.workspace, Side::A, Subject::Unserved(OpId(0))),
         |lab| lab.start_comparison(),
     ];
     for (index, action) in actions.into_iter().enumerate() {
         let mut lab = busy();
         follow(&mut lab, &Choice::Latest(ADA));
-        assert!(lab.explain.follow.trace().is_some());
+        assert!(lab.follow().trace().is_some());
         action(&mut lab);
         draw(&mut lab);
-        assert!(!lab.explain.follow.is_open(), "action {index}");
+        assert!(!lab.shows(Kind::Request), "action {index}");
     }
 }
 
@@ -355,9 +356,9 @@ fn nothing_is_followed_in_a_comparison_or_from_the_viewpoint_of_a_node() {
         let mut lab = busy();
         hide(&mut lab);
         click(&mut lab, ADA);
-        assert!(!lab.explain.follow.is_open() && lab.maps[Side::A].menu().is_some());
+        assert!(!lab.shows(Kind::Request) && lab.maps[Side::A].menu().is_some());
         follow(&mut lab, &Choice::Operation(OpId(0)));
-        assert!(!lab.explain.follow.is_open());
+        assert!(!lab.shows(Kind::Request));
     }
 }
 
@@ -369,7 +370,7 @@ fn discarded_messages_get_a_message_and_going_back_restores_them() {
         play_on(&mut lab, 2_000);
     }
     follow(&mut lab, &Choice::Operation(OpId(3)));
-    assert_eq!(lab.explain.follow.caption(lab.run(Side::A)).main, texts::DISCARDED);
+    assert_eq!(lab.follow().caption(lab.run(Side::A)).main, texts::DISCARDED);
     go_to_end(&mut lab);
     assert_eq!(trace(&lab).operation.id, OpId(3));
 }
@@ -395,7 +396,7 @@ fn the_address_a_shared_link_and_a_reload_open_on_the_same_request() {
         assert_eq!((trace(&opened), notice(&opened)), (trace(&lab), ""));
         opened.dispatch(To::A, &|lab, _| lab.open_address(&hash(&plain), None));
         draw(&mut opened);
-        assert!(!opened.explain.follow.is_open());
+        assert!(!opened.shows(Kind::Request));
     }
     assert_eq!(Needs::of_address(&hash(&address), false), Needs::EVERYTHING);
 }
@@ -409,12 +410,12 @@ fn a_link_with_a_bad_operation_opens_its_run_and_says_which_exist() {
         draw(&mut lab);
         assert_eq!(notice(&lab), texts::link_with_unknown_operation(number, operations(&source).len() - 1));
         assert!(
-            !lab.explain.follow.is_open()
+            !lab.shows(Kind::Request)
                 && lab.run(Side::A).session.hash() == source.run(Side::A).session.hash()
         );
     }
     let mut lab = busy();
     lab.dispatch(To::A, &|lab, _| lab.open_address("#/lab/3.damaged?request=1", None));
     draw(&mut lab);
-    assert!(!lab.explain.follow.is_open(), "the run that stays open isn't the link's");
+    assert!(!lab.shows(Kind::Request), "the run that stays open isn't the link's");
 }

@@ -7,6 +7,7 @@ use super::*;
 use crate::design::setup::headline::tests::begun;
 use crate::explain::follow::shards::is_offered;
 use crate::map::picture::tiles::role_in_request;
+use crate::state::views::Kind;
 
 const PRIMARY_BACKUP: &str = r#"name = "primary-backup", acks = 1"#;
 
@@ -35,7 +36,7 @@ fn title(lab: &Lab) -> String {
 }
 
 fn waterfall(lab: &Lab) -> Waterfall {
-    Waterfall::of(lab.run(Side::A), trace(lab), lab.explain.follow.route())
+    Waterfall::of(lab.run(Side::A), trace(lab), lab.follow().route())
 }
 
 fn steps(lab: &Lab) -> usize {
@@ -52,7 +53,7 @@ fn the_button_follows_a_recent_write_and_highlights_its_key_shard_and_nodes() {
     let shards = run.shards().expect("it is sharded");
     let holder = shards.holder(operation.call.key()).expect("a shard");
     assert_eq!(
-        (run.lit_shards(), run.marked_keys()),
+        (lab.workspace.views.lit_shards(run), lab.workspace.views.marked_keys(run)),
         (Some(&[holder.place][..]), &[operation.call.key()][..])
     );
     let key = crate::describe::key(operation.call.key());
@@ -65,12 +66,12 @@ fn the_button_follows_a_recent_write_and_highlights_its_key_shard_and_nodes() {
             None => (operation.node == Some(node)).then_some("forwards"),
         };
         assert_eq!(
-            (role_in_request(run, node), dimmed.contains(&node.into())),
+            (role_in_request(lab.map(Side::A), node), dimmed.contains(&node.into())),
             (expected, expected.is_none())
         );
     }
-    lab.apply(|lab| lab.explain.follow.close(&mut lab.workspace));
-    assert_eq!((lab.run(Side::A).lit_shards(), title(&lab).as_str()), (None, ""));
+    lab.apply(|lab| lab.workspace.close_explanation());
+    assert_eq!((lab.workspace.views.lit_shards(lab.run(Side::A)), title(&lab).as_str()), (None, ""));
     lab.act(Action::Crash(NodeId(2)));
     play_on(&mut lab, 100);
     assert!(!is_offered(lab.run(Side::A)));
@@ -114,7 +115,7 @@ fn a_query_from_the_menu_is_followed_as_one_thing_and_a_link_opens_on_it() {
     ] {
         ask_from_menu(&mut lab, name);
         assert!(title(&lab).starts_with(headline) && lab.maps[Side::A].menu().is_none(), "{}", title(&lab));
-        assert_eq!(lab.run(Side::A).lit_shards().map(<[usize]>::len), Some(shards));
+        assert_eq!(lab.workspace.views.lit_shards(lab.run(Side::A)).map(<[usize]>::len), Some(shards));
         let Waterfall { rows, fan_out, .. } = waterfall(&lab);
         let marks: Vec<&str> = fan_out.shards.iter().map(|row| row.mark).collect();
         assert_eq!(marks, [vec![""; shards - 1], vec!["slowest"]].concat());
@@ -122,9 +123,9 @@ fn a_query_from_the_menu_is_followed_as_one_thing_and_a_link_opens_on_it() {
             |range: std::ops::Range<usize>| rows[range].iter().map(|row| row.bar.duration.0).sum::<u64>();
         assert_eq!(sum(0..rows.len()), trace(&lab).latency().0);
         assert_eq!(sum(fan_out.steps), fan_out.shards[shards - 1].bar.duration.0);
-        assert!(lab.explain.follow.caption(lab.run(Side::A)).main.contains("for its slowest shard"));
+        assert!(lab.follow().caption(lab.run(Side::A)).main.contains("for its slowest shard"));
         let Arrows { arrows, .. } = arrows(&lab);
-        let route = lab.explain.follow.route().expect("a route");
+        let route = lab.follow().route().expect("a route");
         for from in route.branches.iter().filter_map(|branch| branch.reply).map(|reply| reply.from.into()) {
             let is_drawn = arrows.iter().any(|arrow| [arrow.route.from, arrow.route.to].contains(&from));
             assert!(is_drawn, "{name}: {from:?}");
@@ -148,13 +149,7 @@ fn a_query_that_lacks_shards_names_them_and_many_shards_share_a_row() {
         (rows[11].label.as_str(), rows[11].mark, rows[11].is_missing),
         ("shard I", "no response", true)
     );
-    assert!(
-        lab.explain
-            .follow
-            .caption(lab.run(Side::A))
-            .main
-            .ends_with("because shard I didn’t respond in time.")
-    );
+    assert!(lab.follow().caption(lab.run(Side::A)).main.ends_with("because shard I didn’t respond in time."));
 }
 
 #[test]
@@ -167,9 +162,9 @@ fn a_request_from_before_a_move_keeps_its_replicas_and_offers_to_go_back() {
     draw(&mut lab);
     follow(&mut lab, &Choice::Operation(OpId(0)));
     let shards = lab.run(Side::A).shards().expect("it is sharded");
-    assert!(lab.explain.follow.route().is_some_and(|route| route.has_moved_in(shards.map)));
+    assert!(lab.follow().route().is_some_and(|route| route.has_moved_in(shards.map)));
     assert_eq!((title(&lab), before.contains("n2")), (before.clone(), true));
-    assert_eq!(lab.explain.follow.reason_to_go_to_end(lab.run(Side::A)), Some(texts::MAP_IS_LATER));
+    assert_eq!(lab.follow().reason_to_go_to_end(lab.run(Side::A)), Some(texts::MAP_IS_LATER));
 }
 
 #[test]
@@ -179,7 +174,7 @@ fn a_query_in_a_comparison_is_sent_but_not_followed() {
     settle(&mut lab);
     ask_from_menu(&mut lab, "query-all");
     let queries = &lab.run(Side::A).session.cluster().history().queries;
-    assert!(queries.len() == 1 && queries[0].many == Many::All && !lab.explain.follow.is_open());
+    assert!(queries.len() == 1 && queries[0].many == Many::All && !lab.shows(Kind::Request));
 }
 
 #[test]
@@ -202,7 +197,7 @@ fn the_numbers_stay_clear_of_each_other_and_of_the_tiles_that_took_part() {
                 let badges: Vec<_> = arrows.iter().filter_map(|arrow| arrow.badge.as_ref()).collect();
                 let numbers: usize = arrows.iter().map(|arrow| arrow.route.numbers.len()).sum();
                 assert_eq!(numbers, trace(&lab).critical_hops().count(), "{name}, {key:?}, {width}");
-                let roles = &lab.explain.follow.route().expect("a route").roles;
+                let roles = &lab.follow().route().expect("a route").roles;
                 let tiles: Vec<_> =
                     roles.iter().filter_map(|(node, _)| map.tile_area((*node).into())).collect();
                 for (index, (text, area)) in badges.iter().enumerate() {

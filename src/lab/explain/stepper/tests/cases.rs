@@ -41,13 +41,13 @@ fn example(id: &str) -> Lab {
 fn watching(mode: &str) -> Lab {
     let mut lab = three_cities(mode);
     play_on(&mut lab, 2_000);
-    does(&mut lab, |lab| lab.explain.watch.start(&mut lab.workspace));
+    does(&mut lab, |lab| crate::explain::watch::open(&mut lab.workspace));
     lab
 }
 
 fn why(lab: &mut Lab) -> Vec<String> {
     press_why(lab);
-    lab.explain.stepper.current().unwrap().0.steps.iter().map(|step| plain(&step.text)).collect()
+    lab.steps().unwrap().0.steps.iter().map(|step| plain(&step.text)).collect()
 }
 
 #[test]

@@ -7,6 +7,7 @@ use super::rules::check_steps;
 use super::*;
 use crate::map::picture::election::Slot;
 use crate::state::run::causes::Subject;
+use crate::state::views::Kind;
 
 /// The words on each node's card.
 fn cards(lab: &Lab) -> Vec<String> {
@@ -27,7 +28,7 @@ fn an_election_keeps_its_votes_and_done_returns() {
     let end = lab.run(Side::A).session.hash();
     press_why(&mut lab);
     assert!(headline(&mut lab).starts_with("London, the leader, crashed."));
-    assert!(!lab.apply(|lab| lab.explain.stepper.go(&mut lab.workspace, false)));
+    assert!(!lab.apply(|lab| lab.works.turn(&mut lab.workspace, false)));
     assert!(go_to(&mut lab, "won term 2").contains("was elected, because 3 of 5 votes is a majority."));
     let picture = lab.picture(Side::A);
     assert_eq!(picture.tallies[0].slots, [Slot::Yes, Slot::Yes, Slot::Yes, Slot::Pending, Slot::Down]);
@@ -36,21 +37,11 @@ fn an_election_keeps_its_votes_and_done_returns() {
         "{:?}",
         cards(&lab)
     );
-    let names: Vec<_> = lab
-        .explain
-        .stepper
-        .current()
-        .unwrap()
-        .0
-        .pause_at(0)
-        .unwrap()
-        .parts
-        .iter()
-        .map(|part| part.name)
-        .collect();
+    let names: Vec<_> =
+        lab.steps().unwrap().0.pause_at(0).unwrap().parts.iter().map(|part| part.name).collect();
     assert_eq!(names, ["detection", "election", "first commit"]);
     assert_eq!(check_steps(&mut lab), 1);
-    does(&mut lab, |lab| lab.explain.stepper.close(&mut lab.workspace));
+    does(&mut lab, |lab| lab.workspace.close_explanation());
     assert_eq!((lab.run(Side::A).session.hash(), lab.picture(Side::A).steps.len()), (end, 0));
 }
 
@@ -96,10 +87,7 @@ fn a_minority_has_a_tally_and_a_pause_without_an_end() {
     assert!(go_to(&mut lab, "lost the pre-vote").contains("of 5 pre-votes is no majority."));
     go_to(&mut lab, "No node can win");
     assert!(tallies(&lab)[0].ends_with("of 5 pre-votes"));
-    assert_eq!(
-        lab.explain.stepper.current().unwrap().0.pause_at(0).unwrap().parts.last().unwrap().until,
-        None
-    );
+    assert_eq!(lab.steps().unwrap().0.pause_at(0).unwrap().parts.last().unwrap().until, None);
     assert_eq!(check_steps(&mut lab), 0);
 }
 
@@ -123,7 +111,9 @@ fn a_stale_read_has_steps_without_a_fault() {
     let mut lab = five_cities("name = 'quorum', n = 5, r = 1, w = 1", "");
     let mut points = lab.run_mut(Side::A).session.metrics().points().iter();
     let read = points.rfind(|read| read.versions_behind > Some(0)).expect("a stale read").op;
-    does(&mut lab, |lab| lab.explain.stepper.open(&mut lab.workspace, Side::A, Subject::StaleRead(read)));
+    does(&mut lab, |lab| {
+        crate::explain::stepper::open(&mut lab.workspace, Side::A, Subject::StaleRead(read))
+    });
     let steps = listed(&lab);
     assert!(
         steps.len() == 3
@@ -138,17 +128,17 @@ fn a_stale_read_has_steps_without_a_fault() {
 #[test]
 fn a_replay_stops_at_every_step_and_playing_or_a_gesture_closes_the_stepper() {
     let mut lab = five_cities(RAFT, CRASH);
-    does(&mut lab, |lab| lab.explain.open_steps(&mut lab.workspace, Start::Replay));
+    does(&mut lab, |lab| lab.workspace.open_steps(Side::A, None, Start::Replay));
     let mut held_ms = 0;
     for _ in 0..300 {
         held_ms += if tallies(&lab) == ["3 of 5 votes"] { 100 } else { 0 };
         lab.tick(100.0, &mut || true);
     }
     assert!((1_900..=2_300).contains(&held_ms) && !lab.clock().playing, "{held_ms}");
-    assert_eq!(lab.explain.stepper.current().unwrap().1 + 1, listed(&lab).len());
+    assert_eq!(lab.steps().unwrap().1 + 1, listed(&lab).len());
     does(&mut lab, Lab::toggle_play);
-    assert!(!lab.explain.stepper.is_open());
+    assert!(!lab.shows(Kind::Steps));
     press_why(&mut lab);
     does(&mut lab, |lab| _ = lab.act(Action::Pause(NodeId(3))));
-    assert!(!lab.explain.stepper.is_open());
+    assert!(!lab.shows(Kind::Steps));
 }

@@ -24,16 +24,12 @@ const CRASH: &str = "{ at = '5s', action = 'crash', node = 'n2' }";
 /// The explanation in the open stepper.
 pub(crate) fn explanation(lab: &mut Lab) -> Option<Finding> {
     settle(lab);
-    lab.explain
-        .stepper
-        .current()
-        .map(|(finding, _)| finding.clone())
-        .filter(|finding| finding.subject.is_some())
+    lab.steps().map(|(finding, _)| finding.clone()).filter(|finding| finding.subject.is_some())
 }
 
 pub(crate) fn go_to_answer(lab: &mut Lab) {
-    let index = lab.explain.stepper.current().and_then(|(finding, _)| finding.answer).expect("it has one");
-    does(lab, |lab| lab.explain.stepper.go_to(&mut lab.workspace, index));
+    let index = lab.steps().and_then(|(finding, _)| finding.answer).expect("it has one");
+    does(lab, |lab| lab.go_to_step(index));
 }
 
 /// The lab's first screen with this replication mode.
@@ -82,16 +78,16 @@ fn does(lab: &mut Lab, action: impl FnOnce(&mut Lab)) {
 
 fn press_why(lab: &mut Lab) {
     let why = lab.status(Side::A).unwrap().why;
-    does(lab, |lab| lab.explain.stepper.open_at(&mut lab.workspace, Side::A, why, Start::First));
+    does(lab, |lab| lab.workspace.open_steps(Side::A, why, Start::First));
 }
 
 fn listed(lab: &Lab) -> Vec<String> {
-    let stops = &lab.explain.stepper.current().expect("it is open").0.steps;
+    let stops = &lab.steps().expect("it is open").0.steps;
     stops.iter().map(|stop| format!("{} {}", plain(&stop.text), stop.detail.time)).collect()
 }
 
 fn headline(lab: &mut Lab) -> String {
-    let (finding, index) = lab.explain.stepper.current().expect("it is open");
+    let (finding, index) = lab.steps().expect("it is open");
     plain(&format!("{} {}", finding.steps[index].detail.lead, finding.steps[index].detail.reason))
 }
 
@@ -100,6 +96,6 @@ fn headline(lab: &mut Lab) -> String {
 fn go_to(lab: &mut Lab, words: &str) -> String {
     let index = listed(lab).iter().position(|text| text.contains(words));
     let index = index.unwrap_or_else(|| panic!("{:#?}", listed(lab)));
-    does(lab, |lab| lab.explain.stepper.go_to(&mut lab.workspace, index));
+    does(lab, |lab| lab.go_to_step(index));
     headline(lab)
 }

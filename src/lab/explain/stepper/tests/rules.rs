@@ -6,11 +6,11 @@ use netsplit_sim::time::Span;
 use netsplit_sim::trace::{Event, EventKind};
 
 use crate::explain::finding::step::Fact;
-use crate::explain::stepper::can_go_back;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::settle;
 use crate::state::run::Run;
 use crate::state::run::account::pauses::Scope;
+use crate::state::views::Kind;
 use crate::{Lab, Side};
 
 /// The winner and the nodes whose votes had reached it, counted backwards from its takeover to its candidacy.
@@ -38,15 +38,15 @@ fn recount(run: &Run, winner: NodeId, takeover: EventId) -> Vec<NodeId> {
 /// Returns the number of won elections that it has checked. It leaves the stepper at its last step.
 pub(crate) fn check_steps(lab: &mut Lab) -> usize {
     settle(lab);
-    let Some((finding, _)) = lab.explain.stepper.current().filter(|_| can_go_back(&lab.workspace)) else {
+    let Some((finding, _)) = lab.steps().filter(|_| lab.workspace.can_go_back()) else {
         return 0;
     };
-    let (stops, end) = (finding.steps.clone(), lab.explain.stepper.open.as_ref().unwrap().end);
+    let (stops, end) = (finding.steps.clone(), lab.workspace.views.steps().unwrap().end);
     assert!(stops.is_sorted_by_key(|stop| stop.at), "{stops:#?}");
     let bars: Vec<_> = (0..stops.len()).filter_map(|index| finding.pause_at(index).cloned()).collect();
     let mut elections = 0;
     for (index, stop) in stops.iter().enumerate().filter(|(_, stop)| !stop.detail.is_folded) {
-        lab.apply(|lab| lab.explain.stepper.go_to(&mut lab.workspace, index));
+        lab.apply(|lab| lab.go_to_step(index));
         settle(lab);
         let (step, run) = (stop, lab.run(Side::A));
         assert!(run.session.now() == step.at && step.number == index + 1, "{stop:#?}");
@@ -57,7 +57,7 @@ pub(crate) fn check_steps(lab: &mut Lab) -> usize {
         let (Fact::TookOver(Some(_)), Some(winner)) = (&step.fact, step.node()) else {
             continue;
         };
-        if picture.is_tiled || lab.explain.follow.is_open() {
+        if picture.is_tiled || lab.shows(Kind::Request) {
             continue;
         }
         let mut voters = recount(run, winner, step.event.unwrap());
@@ -77,7 +77,7 @@ pub(crate) fn check_steps(lab: &mut Lab) -> usize {
         assert_eq!(marked.map(|mark| mark.node).collect::<Vec<_>>(), voters, "{stop:#?}");
         elections += 1;
     }
-    let current = lab.explain.stepper.current().unwrap().1;
+    let current = lab.steps().unwrap().1;
     // Without a frame, the stepper doesn't notice that the playhead has moved.
     lab.run_mut(Side::A).seek(end, u64::MAX);
     lab.apply(|lab| lab.workspace.refresh(Side::A));
@@ -95,7 +95,7 @@ pub(crate) fn check_steps(lab: &mut Lab) -> usize {
             assert_eq!(at, part.until.map_or(end, |number| stops[number - 1].at), "{bar:#?}");
         }
     }
-    lab.apply(|lab| lab.explain.stepper.go_to(&mut lab.workspace, current));
+    lab.apply(|lab| lab.go_to_step(current));
     settle(lab);
     elections
 }

@@ -4,6 +4,7 @@ use netsplit_sim::time::Time;
 
 use super::*;
 use crate::shell::tests::page;
+use crate::state::views::Kind;
 use crate::teach::present::list;
 use crate::teach::present::timing::Timing;
 
@@ -48,7 +49,7 @@ fn a_link_and_an_embed_open_at_their_step() {
             (listed(&guest), headline(&mut guest), now(&guest)),
             (listed(&lab), won.clone(), now(&lab))
         );
-        does(&mut guest, |guest| guest.explain.stepper.close(&mut guest.workspace));
+        does(&mut guest, |guest| guest.workspace.close_explanation());
         assert_eq!(now(&guest), Time(9 * SECOND));
     }
 }
@@ -61,8 +62,8 @@ fn an_older_link_opens_the_stepper_at_its_own_moment_and_nonsense_opens_nothing(
     let why = hash(&lab).split(['?', '&']).find(|part| part.starts_with("why=")).unwrap().to_owned();
     let guest = open(&format!("{plain}?{why}"));
     assert_eq!(
-        (guest.explain.stepper.subject(), listed(&guest), now(&guest)),
-        (lab.explain.stepper.subject(), listed(&lab), Time(9 * SECOND))
+        (guest.subject(), listed(&guest), now(&guest)),
+        (lab.subject(), listed(&lab), Time(9 * SECOND))
     );
     let nonsense = [
         "unserved-0",
@@ -77,7 +78,7 @@ fn an_older_link_opens_the_stepper_at_its_own_moment_and_nonsense_opens_nothing(
     ];
     for part in nonsense.map(|name| format!("why={name}")).into_iter().chain(["step=x".to_owned()]) {
         let guest = open(&format!("{plain}?{part}"));
-        assert_eq!((guest.explain.stepper.is_open(), now(&guest)), (false, Time(9 * SECOND)), "{part}");
+        assert_eq!((guest.shows(Kind::Steps), now(&guest)), (false, Time(9 * SECOND)), "{part}");
     }
     for part in ["step=0", "step=99,1", "step=2,99999999999999999"] {
         assert_eq!(listed(&open(&format!("{plain}?{part}"))), listed(&lab), "{part}");
@@ -90,30 +91,28 @@ fn a_slide_starts_at_its_fault_and_the_remote_moves_step_by_step() {
     add_slide(&mut lab);
     press_why(&mut lab);
     let steps = listed(&lab);
-    does(&mut lab, |lab| lab.explain.stepper.close(&mut lab.workspace));
+    does(&mut lab, |lab| lab.workspace.close_explanation());
     add_slide(&mut lab);
     let mut class = open(&format!("#/present/{}", list::write(lab.teach.present.list())));
     for slide in 0..2 {
         assert_eq!(
-            (class.teach.present.at(), now(&class), class.explain.stepper.is_open()),
+            (class.teach.present.at(), now(&class), class.shows(Kind::Steps)),
             (Some(slide), Time(5 * SECOND), false)
         );
         for index in 0..steps.len() {
             does(&mut class, Lab::advance_slide);
-            assert_eq!((listed(&class), class.explain.stepper.current().unwrap().1), (steps.clone(), index));
+            assert_eq!((listed(&class), class.steps().unwrap().1), (steps.clone(), index));
         }
         does(&mut class, Lab::advance_slide);
-        assert!(!class.explain.stepper.is_open() && class.shows_meters() && now(&class) == Time(9 * SECOND));
+        assert!(!class.shows(Kind::Steps) && class.shows_meters() && now(&class) == Time(9 * SECOND));
         does(&mut class, Lab::advance_slide);
     }
     for index in (0..steps.len()).rev() {
         does(&mut class, Lab::rewind_slide);
-        assert_eq!(class.explain.stepper.current().unwrap().1, index);
+        assert_eq!(class.steps().unwrap().1, index);
     }
     does(&mut class, Lab::rewind_slide);
-    assert!(
-        class.teach.present.hides() && !class.explain.stepper.is_open() && now(&class) == Time(5 * SECOND)
-    );
+    assert!(class.teach.present.hides() && !class.shows(Kind::Steps) && now(&class) == Time(5 * SECOND));
 }
 
 #[test]
@@ -127,10 +126,7 @@ fn an_older_slide_with_why_plays_to_its_stop_and_opens_the_stepper_there() {
     does(&mut class, Lab::advance_slide);
     assert!(class.clock().playing);
     (0..100).for_each(|_| _ = class.tick(100.0, &mut || true));
-    assert_eq!(
-        (class.explain.stepper.subject(), now(&class)),
-        (lab.explain.stepper.subject(), Time(9 * SECOND))
-    );
+    assert_eq!((class.subject(), now(&class)), (lab.subject(), Time(9 * SECOND)));
 }
 
 #[test]

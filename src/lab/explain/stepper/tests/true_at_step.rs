@@ -17,7 +17,7 @@ fn a_timeout_and_its_number_are_on_its_own_node_of_a_shared_card() {
     play_on(&mut lab, 4_000);
     press_why(&mut lab);
     go_to(&mut lab, "timed out");
-    let (picture, (finding, index)) = (lab.picture(Side::A), lab.explain.stepper.current().unwrap());
+    let (picture, (finding, index)) = (lab.picture(Side::A), lab.steps().unwrap());
     let own = finding.steps[index].node().unwrap();
     let timed_out =
         picture.nodes.iter().filter(|mark| [&mark.label, &mark.badge].contains(&&"timed out".to_owned()));
@@ -65,7 +65,7 @@ fn no_cross_is_left_after_a_repair() {
         play_on(&mut lab, 3_000);
         assert!(crosses(&lab) > 0 && lab.act(repair));
         play_on(&mut lab, 1_000);
-        does(&mut lab, |lab| lab.explain.open_steps(&mut lab.workspace, Start::Last));
+        does(&mut lab, |lab| lab.workspace.open_steps(Side::A, None, Start::Last));
         go_to(&mut lab, words);
         assert_eq!(crosses(&lab), 0, "{words}");
     }

@@ -41,7 +41,7 @@ fn anomalies(lab: &mut Lab) -> Vec<Subject> {
 }
 
 fn explain(lab: &mut Lab, subject: Subject) {
-    does(lab, |lab| lab.explain.stepper.open(&mut lab.workspace, Side::A, subject));
+    does(lab, |lab| crate::explain::stepper::open(&mut lab.workspace, Side::A, subject));
 }
 
 /// Each node's values, and the words below them.
@@ -136,9 +136,9 @@ fn in_every_mode_a_step_shows_the_replicas_values_and_only_its_own_requests() {
             };
             let key = lab.run(Side::A).operation(op).unwrap().call.key();
             explain(&mut lab, subject);
-            for (index, stop) in lab.explain.stepper.current().unwrap().0.steps.clone().iter().enumerate() {
+            for (index, stop) in lab.steps().unwrap().0.steps.clone().iter().enumerate() {
                 let Some(focus) = &stop.detail.focus else { continue };
-                does(&mut lab, |lab| lab.explain.stepper.go_to(&mut lab.workspace, index));
+                does(&mut lab, |lab| lab.go_to_step(index));
                 let (picture, case) =
                     (lab.picture(Side::A), format!("{mode}, {subject:?}: {}", stop.detail.lead));
                 assert!(
@@ -149,7 +149,7 @@ fn in_every_mode_a_step_shows_the_replicas_values_and_only_its_own_requests() {
                 check_arrows(&lab, focus, &picture, &case);
                 checked[kind] += usize::from(focus.key == key && focus.requests.contains(&op));
             }
-            does(&mut lab, |lab| lab.explain.stepper.close(&mut lab.workspace));
+            does(&mut lab, |lab| lab.workspace.close_explanation());
             let after = (
                 lab.run(Side::A).session.hash(),
                 lab.workspace.chosen_key(),
@@ -167,7 +167,7 @@ fn a_stale_read_shows_the_write_then_who_lacks_it_and_then_the_read() {
     let subject @ Subject::StaleRead(op) = anomalies(&mut lab)[0] else { panic!("no read is stale") };
     let read = *lab.run(Side::A).operation(op).unwrap();
     explain(&mut lab, subject);
-    let write = lab.explain.stepper.current().unwrap().0.steps[0].detail.focus.as_ref().unwrap().drawn[0];
+    let write = lab.steps().unwrap().0.steps[0].detail.focus.as_ref().unwrap().drawn[0];
     let (value, writer) =
         (written(lab.run(Side::A), write), lab.run(Side::A).operation(write).unwrap().client);
 
@@ -196,7 +196,7 @@ fn a_lost_write_is_struck_out_at_the_only_node_that_had_it_even_while_another_ke
         let mut lab = played("failover", true);
         let op = lab.run_mut(Side::A).session.lost_writes().discarded.last().unwrap().op;
         let value = written(lab.run(Side::A), op);
-        does(&mut lab, |lab| lab.workspace.choose_key(is_watching.then_some(Key::QUIET)));
+        does(&mut lab, |lab| lab.choose_key(is_watching.then_some(Key::QUIET)));
         explain(&mut lab, Subject::LostWrite(op));
         go_to(&mut lab, "acknowledging");
         let picture = lab.picture(Side::A);

@@ -42,7 +42,7 @@ fn assert_told(lab: &mut Lab, parts: &[&str]) {
 fn watch_election(lab: &mut Lab) -> Vec<String> {
     let mut seen = Vec::new();
     for _ in 0..102 {
-        if lab.explain.slowdown(&lab.workspace).is_none() {
+        if lab.slowdown().is_none() {
             return seen;
         }
         let picture = lab.picture(Side::A);
@@ -97,7 +97,7 @@ fn a_crashed_leader_is_replaced_in_slow_motion_that_holds_the_tally() {
 fn a_minority_cant_win_and_skip_ends_the_slow_motion_for_good() {
     let mut lab = with_mode("raft");
     lab.act(Action::Crash(NodeId(1)));
-    assert_eq!(lab.explain.slowdown(&lab.workspace), None);
+    assert_eq!(lab.slowdown(), None);
     lab.act(Action::Crash(NodeId(0)));
     assert!(watch_election(&mut lab).contains(&"1 pre-vote, needs 2".to_owned()));
     assert_told(
@@ -108,7 +108,7 @@ fn a_minority_cant_win_and_skip_ends_the_slow_motion_for_good() {
     lab.act(Action::Restart(NodeId(0)));
     play_on(&mut lab, 5_000);
     lab.act(Action::Crash(lab.run(Side::A).leader().unwrap()));
-    assert_eq!(lab.explain.slowdown(&lab.workspace), None);
+    assert_eq!(lab.slowdown(), None);
 }
 
 #[test]

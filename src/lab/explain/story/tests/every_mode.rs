@@ -14,13 +14,13 @@ use netsplit_sim::trace::EventKind;
 
 use super::{link, open};
 use crate::explain::finding::step::Step;
-use crate::explain::stepper::Start;
 use crate::explain::stepper::tests::rules::check_steps;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, settle};
 use crate::state::page::emphasis::plain;
 use crate::state::run::Run;
 use crate::state::run::account::pauses::{Pause, Scope};
+use crate::state::views::Start;
 use crate::{Lab, Side};
 
 fn gesture(lab: &Lab, random: &mut Random) -> Action {
@@ -132,7 +132,7 @@ fn every_step_is_true_however_the_playhead_got_there() {
             );
             play_on(&mut lab, 3_000);
             if seed % 2 == 1 {
-                lab.apply(|lab| lab.explain.watch.start(&mut lab.workspace));
+                lab.apply(|lab| crate::explain::watch::open(&mut lab.workspace));
             }
             for _ in 0..5 + 4 * (seed % 2) {
                 lab.act(gesture(&lab, &mut random));
@@ -141,13 +141,13 @@ fn every_step_is_true_however_the_playhead_got_there() {
                     checked.iter_mut().zip(check(&lab)).for_each(|(sum, count)| *sum += count);
                 }
             }
-            lab.apply(|lab| lab.explain.open_steps(&mut lab.workspace, Start::First));
+            lab.apply(|lab| lab.workspace.open_steps(Side::A, None, Start::First));
             rounds += check_steps(&mut lab);
-            lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
+            lab.apply(|lab| lab.workspace.close_explanation());
             settle(&mut lab);
             let (played, now) = (lab.explain.story.steps.clone(), lab.run(Side::A).session.now());
             let mut guest = open(&link(&lab));
-            guest.apply(|guest| guest.workspace.choose_key(lab.workspace.chosen_key()));
+            guest.apply(|guest| guest.choose_key(lab.workspace.chosen_key()));
             assert!(
                 played.is_empty() || guest.explain.story.steps == played,
                 "{:#?} {played:#?}",

@@ -14,13 +14,13 @@ use netsplit_sim::time::Time;
 
 use super::{example, link, open};
 use crate::design::setup::topology::retitle;
-use crate::explain::stepper::Start;
 use crate::results::reset::reset;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{BASE, play_on, settle};
 use crate::state::page::emphasis::plain;
 use crate::state::page::route::{Embedded, Route};
 use crate::state::run::side::Side;
+use crate::state::views::Start;
 use crate::state::workspace::editing::Reach;
 use crate::state::workspace::saved_runs::StoredRuns;
 use crate::{Lab, Preferences, To};
@@ -60,15 +60,15 @@ fn moment(lab: &Lab) -> Vec<(Time, u64)> {
 
 /// Replays until the run pauses. Returns the index of the current step in each frame of 100 ms.
 fn watch(lab: &mut Lab) -> Vec<usize> {
-    lab.dispatch(To::A, &|lab, _| lab.explain.open_steps(&mut lab.workspace, Start::Replay));
+    lab.dispatch(To::A, &|lab, _| lab.workspace.open_steps(Side::A, None, Start::Replay));
     settle(lab);
     let mut played = Vec::new();
     while lab.clock().playing {
         lab.tick(100.0, &mut || true);
-        played.push(lab.explain.stepper.current().unwrap().1);
+        played.push(lab.steps().unwrap().1);
         assert!(played.len() < 600, "it still plays after a minute");
     }
-    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
+    lab.apply(|lab| lab.workspace.close_explanation());
     settle(lab);
     played
 }

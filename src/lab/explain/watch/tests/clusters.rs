@@ -18,12 +18,12 @@ fn watching(scenario: netsplit_scenario::Scenario) -> Lab {
     let mut lab = open("#/lab");
     assert!(lab.load(scenario), "{:?}", lab.workspace.out.notices());
     play_on(&mut lab, 1_000);
-    lab.apply(|lab| lab.explain.watch.start(&mut lab.workspace));
+    lab.apply(|lab| crate::explain::watch::open(&mut lab.workspace));
     lab
 }
 
 fn strip(lab: &mut Lab) -> ValueStrip {
-    lab.explain.watch.strip(&lab.workspace.runs[Side::A]).expect("a key is watched")
+    lab.strip().expect("a key is watched")
 }
 
 #[test]
@@ -35,7 +35,10 @@ fn both_owners_are_shown_while_a_shard_moves() {
         clients = [{ name = "Ada", home = "n1" }]"#;
     let mut lab = watching(text::parse(scenario).expect("a scenario"));
     let title = |lab: &Lab| lab.band_feedback(Side::A).expect("a key is watched").title;
-    assert_eq!((title(&lab).as_str(), lab.run(Side::A).lit_shards()), ("x → shard A → n1", Some(&[0][..])));
+    assert_eq!(
+        (title(&lab).as_str(), lab.workspace.views.lit_shards(lab.run(Side::A))),
+        ("x → shard A → n1", Some(&[0][..]))
+    );
     write(&mut lab, ADA);
     assert!(lab.act(Action::Reshape(Reshape::Assign(Key(0), vec![NodeId(1)]))));
     for _ in 0..100 {
@@ -101,7 +104,7 @@ fn every_scheme_shows_x_at_its_replicas() {
         assert_eq!(replicas(&lab), vec!["newest 1"; owners], "{}", (scheme.about)().id);
         lab.run_mut(Side::A).prefers_ring = Some(true);
         let walk =
-            ring(lab.run(Side::A), true, Size { width: 500.0, height: 400.0 }).and_then(|ring| ring.walk);
+            ring(&lab.workspace, Side::A, Size { width: 500.0, height: 400.0 }).and_then(|ring| ring.walk);
         assert_eq!(walk.map(|(key, ..)| key), lab.run(Side::A).shows_ring().then_some(Key(0)));
     }
 }

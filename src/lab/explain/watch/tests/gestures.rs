@@ -28,7 +28,7 @@ fn texts<'a>(tiles: impl IntoIterator<Item = &'a ValueTile>) -> Vec<String> {
 }
 
 fn check_replicas(lab: &mut Lab, about: &str) {
-    let strip = lab.explain.watch.strip(&lab.workspace.runs[Side::A]).expect("a key is watched");
+    let strip = lab.strip().expect("a key is watched");
     let (run, key) = (lab.run(Side::A), lab.workspace.watched());
     assert!(!replicas(lab).is_empty(), "{about}");
     for mark in lab.picture(Side::A).nodes {
@@ -114,7 +114,11 @@ fn trial(mode: &ReplicationMode, seed: u64) -> usize {
     let past = |lab: &Lab| (lab.run(Side::A).session.hash(), lab.run(Side::A).session.scenario().clone());
     let (before, trace) = (past(&lab), lab.run(Side::A).session.cluster().trace().clone());
     lab.apply(|lab| {
-        if seed % 4 == 2 { lab.workspace.watch(Key(1)) } else { lab.explain.watch.start(&mut lab.workspace) }
+        if seed % 4 == 2 {
+            lab.workspace.watch(Key(1))
+        } else {
+            crate::explain::watch::open(&mut lab.workspace)
+        }
     });
     assert_eq!(past(&lab), before);
     click(&mut lab, ADA, false);

@@ -38,7 +38,7 @@ fn example(id: &str) -> Lab {
 fn play(lab: &mut Lab) -> usize {
     let is_over = |_: &usize| {
         lab.tick(100.0, &mut || true);
-        !lab.clock().rebuilding && (!lab.clock().playing || lab.explain.watch.pace.is_none())
+        !lab.clock().rebuilding && (!lab.clock().playing || lab.watch().pace.is_none())
     };
     (1..1_000).find(is_over).expect("the request ends")
 }

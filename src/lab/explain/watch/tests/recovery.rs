@@ -20,7 +20,7 @@ fn watch_repair(lab: &mut Lab) -> String {
     lab.workspace.clock.playing = true;
     for _ in 0..600 {
         lab.tick(50.0, &mut || true);
-        if lab.explain.slowdown(&lab.workspace).is_some() {
+        if lab.slowdown().is_some() {
             name = lab
                 .picture(Side::A)
                 .value_arrows
@@ -40,7 +40,7 @@ fn watching(mode: &str) -> Lab {
     lab.switch_mode(Side::A, mode);
     settle(&mut lab);
     play_on(&mut lab, 3_000);
-    lab.apply(|lab| lab.explain.watch.start(&mut lab.workspace));
+    lab.apply(|lab| crate::explain::watch::open(&mut lab.workspace));
     lab
 }
 
@@ -70,7 +70,7 @@ fn a_committed_value_never_vanishes_from_the_strip() {
     assert!(caption(&mut lab).ends_with("stored on 3 of 3 nodes, and applied on 1."));
     lab.act(Action::Crash(NodeId(0)));
     play_on(&mut lab, 3_000);
-    for row in &lab.explain.watch.strip(&lab.workspace.runs[Side::A]).unwrap().rows[1..] {
+    for row in &lab.strip().unwrap().rows[1..] {
         let mut values: Vec<&str> = row.spans.iter().map(|(.., tile)| tile.text.as_str()).collect();
         values.dedup();
         assert_eq!(values, ["–", "1"]);
@@ -99,7 +99,7 @@ fn a_write_that_survived_in_flight_can_be_lost() {
     lab.act(Action::Crash(NodeId(0)));
     play_on(&mut lab, 3_000);
     assert!(caption(&mut lab).contains("only because it was in flight"), "{}", caption(&mut lab));
-    lab.apply(|lab| lab.explain.watch.accept_offer(&mut lab.workspace));
+    lab.apply(|lab| lab.with_work(crate::explain::watch::Watch::accept_offer));
     settle(&mut lab);
     assert!(
         caption(&mut lab).starts_with("London took over without Ada’s write of 1"),
@@ -138,7 +138,7 @@ fn a_counter_shows_its_parts_and_its_merge() {
     assert_eq!(cells(&lab, 2), "old 0, plain 1, plain 1");
     lab.act(Action::HealAll);
     assert_eq!(watch_repair(&mut lab), "a merge");
-    let (_, cells, sum) = lab.explain.watch.merge_table(lab.run(Side::A)).unwrap().rows.remove(2);
+    let (_, cells, sum) = lab.watch().merge_table(lab.run(Side::A)).unwrap().rows.remove(2);
     assert_eq!((describe(&cells).as_str(), sum.as_str()), ("newest 2, plain 1, newest 1", "4"));
     assert_eq!(steps(&lab)[1..4], ["Ada added 2", "Chie added 1", "The network healed"]);
 }
@@ -153,7 +153,7 @@ fn a_set_merges_a_removal_with_an_addition_and_a_deleted_register_has_a_tombston
     write(&mut lab, CHIE);
     lab.act(Action::HealAll);
     watch_repair(&mut lab);
-    let (_, cells, set) = lab.explain.watch.merge_table(lab.run(Side::A)).unwrap().rows.remove(2);
+    let (_, cells, set) = lab.watch().merge_table(lab.run(Side::A)).unwrap().rows.remove(2);
     assert_eq!((describe(&cells).as_str(), set.as_str()), ("newest removed, newest 2", "{2}"));
 
     let mut lab = watching("quorum");

@@ -19,9 +19,9 @@ fn last_latency(lab: &Lab) -> String {
 
 /// Returns the price that was shown before.
 fn accept(lab: &mut Lab, label: &str) -> String {
-    assert_eq!(lab.explain.watch.offer(), Some(label));
-    let price = plain(&lab.explain.watch.price(&lab.workspace).expect("an offer has a price"));
-    lab.apply(|lab| lab.explain.watch.accept_offer(&mut lab.workspace));
+    assert_eq!(lab.watch().offer(), Some(label));
+    let price = plain(&lab.watch().price(&lab.workspace).expect("an offer has a price"));
+    lab.apply(|lab| lab.with_work(crate::explain::watch::Watch::accept_offer));
     play(lab);
     price
 }
@@ -32,7 +32,7 @@ fn accept_for_read(lab: &mut Lab, label: &str) {
 }
 
 fn strip(lab: &mut Lab) -> Vec<String> {
-    let rows = lab.explain.watch.strip(&lab.workspace.runs[Side::A]).expect("a key is watched").rows;
+    let rows = lab.strip().expect("a key is watched").rows;
     rows.iter()
         .map(|row| format!("{}: {}", row.name, describe(row.spans.iter().map(|(.., tile)| tile))))
         .collect()
@@ -44,7 +44,7 @@ fn watching(mode: &str) -> Lab {
         choose_mode(&mut lab.workspace, Side::A, MODES.iter().find(|one| one.id == mode).expect("the mode"))
     });
     settle(&mut lab);
-    lab.apply(|lab| lab.explain.watch.start(&mut lab.workspace));
+    lab.apply(|lab| crate::explain::watch::open(&mut lab.workspace));
     lab
 }
 
@@ -110,7 +110,7 @@ fn the_last_write_overwrites_a_concurrent_one_unless_both_are_kept() {
     assert_eq!(replicas(&lab), ["overwritten 2, newest 3", "overwritten 2, newest 3", "newest 3"]);
     assert!(accept(&mut lab, "Keep both values").contains("merge 2 and 3"));
     assert_eq!(replicas(&lab), ["conflicting 2, conflicting 3"; 3]);
-    assert_eq!(lab.explain.watch.offer(), Some("Keep the last write"));
+    assert_eq!(lab.watch().offer(), Some("Keep the last write"));
     read(&mut lab, BO);
     write(&mut lab, BO);
     play_on(&mut lab, 1_000);
@@ -136,7 +136,7 @@ fn quorums_overlap_until_a_read_asks_only_one_replica() {
     accept_for_read(&mut lab, "Try R = 1");
     assert_eq!(sets(&lab), [[true, false], [true, false], [false, true]]);
     assert_eq!(
-        (got(&lab, CHIE).as_str(), lab.explain.watch.offer()),
+        (got(&lab, CHIE).as_str(), lab.watch().offer()),
         ("read 1 (old)", Some("Use majority quorums"))
     );
 }
@@ -190,7 +190,7 @@ fn a_link_and_an_embed_open_on_the_same_values() {
             (replicas(&lab), caption(&mut lab), strip(&mut lab))
         );
     }
-    lab.apply(|lab| lab.explain.watch.stop(&mut lab.workspace));
+    lab.apply(|lab| crate::explain::watch::close(&mut lab.workspace));
     assert!(replicas(&open(&hash(&lab))).is_empty());
     assert_eq!(open(&hash(&lab).replace("key=none", "key=3")).workspace.chosen_key(), Some(Key(2)));
 }

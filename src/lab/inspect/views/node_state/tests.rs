@@ -10,10 +10,11 @@ use netsplit_sim::time::Time;
 
 use super::*;
 use crate::state::run::selection::{Selected, Target};
+use crate::state::run::values::Wanted;
 
 fn play(run: &mut Run, ms: u64) {
     run.session.advance(Time(ms * 1_000_000), u64::MAX);
-    run.update(Key(0), crate::state::run::Accuracy::Fast);
+    run.update(Wanted::FIRST_KEY, crate::state::run::Accuracy::Fast);
 }
 
 fn run_of(scenario: Scenario, ms: u64) -> Run {

@@ -18,6 +18,7 @@ use crate::state::examples::WELCOME;
 use crate::state::geometry::{Point, Rect, Size};
 use crate::state::run::Run;
 use crate::state::run::projection::project;
+use crate::state::views::Kind;
 use crate::{Lab, Side};
 
 const CLUSTERS: u64 = 60;
@@ -195,8 +196,8 @@ impl Sample {
             cluster = format!("{cluster} {id}");
         }
         self.play(&mut lab, &cluster, &[1_500]);
-        if is_watched && lab.workspace.can_watch() {
-            lab.apply(|lab| lab.explain.watch.start(&mut lab.workspace));
+        if is_watched && lab.workspace.can_show(Kind::Watch) {
+            lab.apply(|lab| crate::explain::watch::open(&mut lab.workspace));
             settle(&mut lab);
             for button in 0..2 {
                 let client = ClientId(random.below(lab.run(Side::A).frame.clients.len() as u64) as u16);

@@ -16,6 +16,7 @@ use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on};
 use crate::state::examples::place_of;
 use crate::state::geometry::Rect;
+use crate::state::page::host::SlideMode;
 use crate::state::run::selection::Target;
 use crate::state::run::side::Side;
 
@@ -188,8 +189,8 @@ fn after_two_crashes_the_chips_and_the_clients_tell_what_happened() {
         picture.links.iter().filter(|link| link.is_in_use).map(|link| &link.id[..]).collect();
     assert_eq!(arrows, ["Ada-n4", "Bo-n5", "Chie-n9"]);
 
-    lab.workspace.page.restrictions.hides_results = true;
-    lab.workspace.page.restrictions.slide.hides_load = true;
+    lab.workspace.page.hosting.slide =
+        Some(SlideMode { hides_results: true, hides_load: true, ..SlideMode::default() });
     assert!((0..9).all(|node| tile(&lab, node).flag.is_none() && tile(&lab, node).load_bar.is_none()));
     assert!(lab.picture(Side::A).clients.iter().all(|client| !client.has_moved));
 }

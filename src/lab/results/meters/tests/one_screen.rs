@@ -107,7 +107,7 @@ fn a_click_on_a_client_follows_a_write_that_its_label_measures() {
     for client in (0..3).map(ClientId) {
         lab.apply(|lab| lab.follow_client(client));
         lab.tick(0.0, &mut || true);
-        let followed = &lab.explain.follow.trace().expect("it is followed").operation;
+        let followed = &lab.follow().trace().expect("it is followed").operation;
         assert_eq!((followed.client, followed.call.kind()), (client, CallKind::Write));
     }
 }

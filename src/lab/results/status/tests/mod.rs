@@ -13,7 +13,6 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::sites::SiteAction;
 
 use crate::design::setup::headline;
-use crate::explain::stepper::Start;
 use crate::explain::stepper::tests::explanation;
 use crate::explain::why::lost_writes;
 use crate::explain::why::tests::{
@@ -28,6 +27,7 @@ use crate::state::page::emphasis::{Screens, pieces, plain};
 use crate::state::run::causes::Subject;
 use crate::state::run::causes::unserved::is_unserved;
 use crate::state::run::side::Side;
+use crate::state::views::Start;
 use crate::{Lab, state::examples};
 
 /// The most characters that fit in two lines on a phone, beside two buttons.
@@ -154,10 +154,10 @@ fn it_is_true_and_short_for_every_protocol_and_fault() {
                 assert!(!fails || status.why.is_some(), "{about}");
                 if let Some(subject) = status.why {
                     lab.apply(|lab| {
-                        lab.explain.stepper.open_at(&mut lab.workspace, Side::A, Some(subject), Start::Here);
+                        lab.workspace.open_steps(Side::A, Some(subject), Start::Here);
                     });
                     assert!(explanation(&mut lab).is_some(), "{about}");
-                    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
+                    lab.apply(|lab| lab.workspace.close_explanation());
                 }
             }
         }
@@ -191,11 +191,11 @@ fn every_example_has_a_sentence_and_an_explanation_under_faults() {
             assert!(!status.text.is_empty());
             if let Some(subject) = status.why {
                 lab.apply(|lab| {
-                    lab.explain.stepper.open_at(&mut lab.workspace, Side::A, Some(subject), Start::Here);
+                    lab.workspace.open_steps(Side::A, Some(subject), Start::Here);
                 });
                 let why = explanation(&mut lab).unwrap_or_else(|| panic!("example {number}: {status:?}"));
                 assert!(!why.terms.contains("bug"), "example {number}: {why:?}");
-                lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
+                lab.apply(|lab| lab.workspace.close_explanation());
             }
         }
     }

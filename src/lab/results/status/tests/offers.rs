@@ -62,6 +62,6 @@ fn a_lock_and_an_assignment_withhold_it() {
         scenario.locked = [lock].into_iter().collect();
         assert_eq!(label(&running(scenario)), expected);
     }
-    lab.workspace.page.restrictions.assignment = Some(String::new());
+    lab.workspace.page.hosting.assignment.code = Some(String::new());
     assert_eq!(label(&lab), "");
 }

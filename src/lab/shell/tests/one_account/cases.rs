@@ -115,7 +115,7 @@ fn the_cards_and_the_meters_stay_live_after_a_switch_of_protocol() {
     try_remedies(&mut lab);
     play_on(&mut lab, 2_000);
     let screen = Screen::of(&mut lab, Side::A);
-    assert!(lab.compare.trade.has_table() && screen.window().to == screen.now, "{screen}");
+    assert!(lab.table().is_some() && screen.window().to == screen.now, "{screen}");
     assert_eq!(screen.availability.now.value(), Some(0.0), "{screen}");
 }
 
@@ -149,19 +149,15 @@ fn the_cards_wait_for_the_panels_unless_a_fault_changes_the_map() {
 fn an_election_keeps_its_pace_during_a_request_and_one_skip_ends_both() {
     let mut lab = three_cities("raft");
     (lab.workspace.page.reduced_motion, lab.workspace.clock.stays_paused) = (false, false);
-    lab.apply(|lab| lab.explain.watch.start(&mut lab.workspace));
+    lab.apply(|lab| crate::explain::watch::open(&mut lab.workspace));
     lab.act(Action::Crash(NodeId(0)));
-    let of_election = lab.explain.slowdown(&lab.workspace);
+    let of_election = lab.slowdown();
     lab.apply(|lab| lab.send_watched(ClientId(1), Call::Write { key: Key::QUIET, value: Value::FRESH }));
-    assert!(of_election.is_some() && lab.explain.slowdown(&lab.workspace) == of_election, "{of_election:?}");
+    assert!(of_election.is_some() && lab.slowdown() == of_election, "{of_election:?}");
     lab.apply(|lab| lab.explain.skip(&mut lab.workspace));
-    assert_eq!(lab.explain.slowdown(&lab.workspace), None);
+    assert_eq!(lab.slowdown(), None);
     lab.apply(|lab| lab.send_watched(ClientId(2), Call::Read { key: Key::QUIET }));
-    assert_eq!(
-        lab.explain.slowdown(&lab.workspace).as_deref(),
-        Some("20× slower"),
-        "a later request is slowed down again"
-    );
+    assert_eq!(lab.slowdown().as_deref(), Some("20× slower"), "a later request is slowed down again");
 }
 
 #[test]

@@ -12,8 +12,9 @@ use super::{offers, screen};
 use crate::compare::trade::tests::try_remedies;
 use crate::design::setup::headline::{self, Phrase};
 use crate::design::setup::settings::{self, Settings};
-use crate::explain::stepper::Start;
 use crate::explain::stepper::tests::rules::check_steps;
+use crate::state::views::Kind;
+use crate::state::views::Start;
 
 /// No run is played past this, so that opening its link stays fast.
 const END: Time = Time(30_000_000_000);
@@ -213,9 +214,10 @@ fn watch(tab: &mut Tab, random: &mut Random) -> String {
     let (is_last, which) = (random.chance(0.3), random.below(2) as usize);
     tab.does(|lab| {
         if lab.workspace.is_watching() && is_last {
-            lab.explain.watch.stop(&mut lab.workspace);
-        } else if lab.workspace.can_watch() && lab.run(Side::A).is_present(client.into()) {
-            lab.explain.watch.start(&mut lab.workspace);
+            crate::explain::watch::close(&mut lab.workspace);
+        } else if lab.workspace.can_show(Kind::Watch) && lab.run(Side::A).is_present(client.into()) {
+            crate::explain::watch::open(&mut lab.workspace);
+            lab.deliver_events();
             let calls = crate::explain::following::calls_for(lab.run(Side::A), lab.workspace.watched());
             calls.get(which).into_iter().for_each(|call| lab.send_watched(client, *call));
         }
@@ -225,12 +227,12 @@ fn watch(tab: &mut Tab, random: &mut Random) -> String {
 
 /// It checks every step on the way, and stays at one of them half of the time.
 fn ask_why(tab: &mut Tab, random: &mut Random) -> String {
-    if !tab.lab.explain.stepper.is_open() {
+    if !tab.lab.shows(Kind::Steps) {
         let why = tab.lab.status(Side::A).and_then(|status| status.why);
         if why.is_none() && !tab.lab.explain.story.is_shown(&tab.lab.workspace) {
             return String::new();
         }
-        tab.does(|lab| lab.explain.stepper.open_at(&mut lab.workspace, Side::A, why, Start::First));
+        tab.does(|lab| lab.workspace.open_steps(Side::A, why, Start::First));
         check_steps(&mut tab.lab);
     }
     // The card of a step's request describes that request, and not the account.
@@ -238,7 +240,7 @@ fn ask_why(tab: &mut Tab, random: &mut Random) -> String {
         || !tab.lab.picture(Side::A).dimmed.is_empty()
         || tab.lab.run(Side::A).frame.clients.len() < 2
     {
-        tab.does(|lab| lab.explain.stepper.close(&mut lab.workspace));
+        tab.does(|lab| lab.workspace.close_explanation());
     }
     String::new()
 }

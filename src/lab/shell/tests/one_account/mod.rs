@@ -63,13 +63,9 @@ impl Tally {
     /// `earlier` is the screen before the last frames, unless the user has done something since.
     fn check(&mut self, lab: &mut Lab, earlier: Option<&Screen>, log: &[String]) -> Screen {
         self.frames += 1;
-        let table = lab
-            .compare
-            .trade
-            .table(lab.run(Side::A))
-            .filter(|table| !table.is_counting && !table.is_outdated);
+        let table = lab.table().filter(|table| !table.is_counting && !table.is_outdated);
         if let Some(table) =
-            table.filter(|table| lab.compare.has_table(&lab.workspace) && self.table.as_ref() != Some(table))
+            table.filter(|table| lab.workspace.compares_designs() && self.table.as_ref() != Some(table))
         {
             let check = table::check(lab, &table);
             self.record(rules::TABLES_ARE_RIGHT, check, &format!("{table:?}"), log);
@@ -128,7 +124,7 @@ impl Tally {
         }
         log.push("compare with the link".to_owned());
         tab.does(|lab| lab.scrub(lab.run(Side::A).session.now()));
-        tab.does(|lab| _ = (lab.explain.stepper.dismiss(), lab.explain.follow.dismiss()));
+        tab.does(|lab| _ = (lab.workspace.drop_explanation(), lab.workspace.drop_explanation()));
         assert_matches_its_link(&mut tab.lab);
         *self.cases.entry(rules::SAME_BY_LINK).or_default() += 1;
     }

@@ -17,7 +17,7 @@ pub(super) fn accept(tab: &mut Tab) -> String {
     }
     let screen = Screen::of(&mut tab.lab, Side::A);
     let (run, about) = (tab.lab.run(Side::A), format!("{}: {}", offer.label, offer.details));
-    let table = tab.lab.compare.trade.table(run).unwrap_or_else(|| panic!("{about}: there is no table"));
+    let table = tab.lab.table().unwrap_or_else(|| panic!("{about}: there is no table"));
     assert!(!table.is_outdated, "{about}: the table doesn't reuse the offer's trial");
     if offer.control == "serve-more" {
         previous.keys = run.session.scenario().keys;

@@ -33,7 +33,7 @@ fn latest(lab: &mut Lab) -> Drawn {
     Drawn {
         is_playing: lab.clock().playing,
         headline: lab.result_headline(),
-        table: lab.compare.trade.table(lab.run(Side::A)),
+        table: lab.table(),
         button: lab.compare.trade.offer().map(|offer| offer.label.clone()),
     }
 }

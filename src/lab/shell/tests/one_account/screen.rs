@@ -16,6 +16,7 @@ use crate::results::status::repairs::{self, Repair};
 use crate::results::status::{self, Status, result};
 use crate::state::page::emphasis::{Screens, pieces, plain};
 use crate::state::run::causes::cause::Cause;
+use crate::state::views;
 
 pub(super) struct Card {
     pub(super) client: ClientId,
@@ -118,9 +119,10 @@ fn rows(lab: &Lab, steps: &[Step]) -> Vec<Row> {
 }
 
 fn unfolded_rows(lab: &mut Lab) -> Vec<Row> {
+    let top = lab.works.of(lab.workspace.top());
     let steps = lab.explain.story.all_steps(
         &lab.workspace,
-        &|run| lab.explain.watch.steps(run, Time::MAX),
+        &|run| top.map_or_else(Vec::new, |work| work.story_steps(run, Time::MAX)),
         Time::MAX,
     );
     rows(lab, &steps)
@@ -144,7 +146,7 @@ impl Screen {
         let [latency, consistency, availability] = view.meters.each_ref().map(|meter| &meter.headline);
         let counted =
             view.counts.iter().find(|count| count.side == side && count.metric == "thrown_away_writes");
-        let has_story = !is_comparing && !lab.explain.follow.is_open();
+        let has_story = !is_comparing && !lab.shows(views::Kind::Request);
         let story = has_story.then(|| {
             let shown = rows(lab, lab.explain.story.steps());
             let is_folded = (1..).zip(&shown).any(|(number, row)| row.number != number);
@@ -152,7 +154,7 @@ impl Screen {
             (shown, all)
         });
         let last = lab.explain.story.steps().last().filter(|step| step.event.is_none());
-        let listed = lab.explain.stepper.current().map_or(0, |(finding, _)| finding.steps.len());
+        let listed = lab.steps().map_or(0, |(finding, _)| finding.steps.len());
         let run = lab.run(side);
         let cards = picture.clients.iter().map(|mark| Card {
             client: mark.client,
@@ -190,7 +192,7 @@ impl Screen {
             tally: picture.tallies.first().map(|tally| tally.text.clone()).unwrap_or_default(),
             roles: picture.nodes.iter().map(|mark| mark.badge.clone()).collect(),
             shards: rows_of_shards.filter(|row| row.key.is_some()).cloned().collect(),
-            has_table: lab.compare.has_table(&lab.workspace),
+            has_table: lab.workspace.compares_designs(),
             is_watching: lab.workspace.is_watching(),
             shows_load: view.throughput.is_some(),
         }

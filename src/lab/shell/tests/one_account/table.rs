@@ -6,7 +6,7 @@ use netsplit_scenario::metrics::meters::{is_forged, is_served};
 use netsplit_scenario::{Scenario, Session, link};
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::history::{CallKind, Many, Operation, Outcome};
-use netsplit_sim::ids::{EventId, Key, OpId};
+use netsplit_sim::ids::{EventId, OpId};
 use netsplit_sim::time::Span;
 use netsplit_sim::trace::EventKind;
 
@@ -17,6 +17,7 @@ use crate::compare::trade::table::Table;
 use crate::results::meters::tests::weights::{weighted_mean, weights};
 use crate::state::page::emphasis::plain;
 use crate::state::page::suffix;
+use crate::state::run::values::Wanted;
 use crate::state::run::{Accuracy, Run};
 
 /// One design's totals.
@@ -76,7 +77,7 @@ impl Recounted {
     pub(super) fn of(scenario: &Scenario, period: Period) -> Self {
         let mut run = Run::new(scenario.clone()).expect("it is valid");
         run.session.advance(period.end(), u64::MAX);
-        run.update(Key(0), Accuracy::Exact);
+        run.update(Wanted::FIRST_KEY, Accuracy::Exact);
         let (all, history) = (requests(&run.session), run.session.cluster().history());
         let sent = || all.iter().filter(|request| period.sent().contains(request.sent));
         let took = |request: &Request| Some(request.served?.since(request.sent));

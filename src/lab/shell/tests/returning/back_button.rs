@@ -284,7 +284,7 @@ fn the_lab_restores_its_own_run_after_a_guided_scene() {
     // In the lab the guided scene continues, and Back leads to the scene.
     tab.back();
     tab.does(|lab| lab.apply(|lab| open_in_lab(&mut lab.workspace)));
-    assert!(tab.lab.workspace.page.route.is_lab() && tab.seen().0 == guided.1.0);
+    assert!(tab.lab.workspace.page.allowed().panels && tab.seen().0 == guided.1.0);
     tab.back();
     tab.follow("#/lab");
     assert_eq!(tab.seen(), own, "nothing was done to the other");

@@ -143,8 +143,8 @@ fn locked_changes_are_named_but_cant_be_dropped() {
 fn changes_that_an_assignment_prescribes_cant_be_dropped() {
     let mut lab = in_the_past(&[Action::Crash(NodeId(0))]);
     let start = lab.run(Side::A).session.scenario().clone();
-    let mode = &mut lab.workspace.page.restrictions;
-    (mode.assignment, mode.rules) = (Some(String::new()), Some((Assignment::default().terms, start)));
+    let mode = &mut lab.workspace.page.hosting.assignment;
+    (mode.code, mode.rules) = (Some(String::new()), Some((Assignment::default().terms, start)));
     mode.check_rules = Some(|_, start, run| {
         if start.script.iter().all(|step| run.script.contains(step)) {
             Ok(run)
@@ -159,7 +159,7 @@ fn changes_that_an_assignment_prescribes_cant_be_dropped() {
 #[test]
 fn a_presentation_keeps_its_later_steps_secret() {
     let mut lab = in_the_past(&[Action::Crash(NodeId(0))]);
-    lab.workspace.page.restrictions.is_presenting = true;
+    lab.apply(|lab| lab.teach.present.start(&mut lab.workspace));
     assert!(lab.act(Action::Crash(NodeId(1))));
     assert_eq!(notice(&lab), None);
 }

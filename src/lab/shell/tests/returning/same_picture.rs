@@ -19,7 +19,8 @@ const SIZE: Size = Size { width: 800.0, height: 525.0 };
 fn look(lab: &mut Lab) -> Vec<(String, String)> {
     let mut parts = Vec::new();
     (lab.results.replay, lab.workspace.page.panel) = (Replay::default(), None);
-    lab.compare.trade.reset();
+    lab.workspace.close_view(crate::state::views::Kind::Table);
+    lab.compare.trade = Default::default();
     for &side in lab.workspace.runs.sides() {
         let run = lab.run_mut(side);
         run.selected = None;
@@ -37,7 +38,7 @@ fn look(lab: &mut Lab) -> Vec<(String, String)> {
         let held = run.frame.nodes.iter().flat_map(|node| &node.replica.keys);
         let hues: Vec<u8> = held.map(|held| run.versions.hue(held.op)).collect();
         let bar = lab.design.sharding.bar(&lab.workspace, side, SIZE.width);
-        let band = (lab.band_feedback(side), bar, sharding::ring::ring(run, true, SIZE));
+        let band = (lab.band_feedback(side), bar, sharding::ring::ring(&lab.workspace, side, SIZE));
         for (name, part) in [
             ("the playhead", format!("{:?}", (run.session.now(), run.session.hash()))),
             ("the map", format!("{map:?}")),

@@ -4,7 +4,9 @@ use netsplit_sim::history::{Call, Operation};
 use netsplit_sim::ids::{Key, Value};
 
 use super::*;
-use crate::explain::follow::Choice;
+use crate::explain::follow::Follow;
+use crate::state::views::Choice;
+use crate::state::views::Kind;
 use crate::teach::present::list::{self, Slide};
 use crate::teach::present::{STORED_SCREEN, Step};
 use crate::{design::sharding, state::examples};
@@ -41,14 +43,17 @@ fn advance(lab: &mut Lab) {
 fn look(lab: &mut Lab) -> Vec<String> {
     let mut parts = vec![format!(
         "{:?}",
-        (lab.explain.follow.followed(), lab.explain.stepper.subject(), lab.is_comparing())
+        (lab.works.get::<Follow>().map(|follow| &follow.followed), lab.subject(), lab.is_comparing())
     )];
     for &side in lab.workspace.runs.sides() {
         lab.maps[side].resize(&lab.workspace, SIZE);
         lab.maps[side].fit(&lab.workspace);
         let (run, bar) = (lab.run(side), lab.design.sharding.bar(&lab.workspace, side, SIZE.width));
         parts.push(format!("{:?}", (run.session.now(), run.session.hash(), lab.picture(side))));
-        parts.push(format!("{:?}", (lab.band_feedback(side), bar, sharding::ring::ring(run, true, SIZE))));
+        parts.push(format!(
+            "{:?}",
+            (lab.band_feedback(side), bar, sharding::ring::ring(&lab.workspace, side, SIZE))
+        ));
     }
     let view = lab.still_meters();
     for meter in view.meters.iter().chain(&view.throughput) {
@@ -68,9 +73,7 @@ fn ask(lab: &mut Lab) -> Lab {
     let mut slide = open(&format!("#/present/{}", list::write(lab.teach.present.list())));
     advance(&mut slide);
     assert_eq!(slide.teach.present.step(), Step::Asked);
-    assert!(
-        !slide.shows_meters() && !slide.explain.follow.is_open() && slide.explain.stepper.subject().is_none()
-    );
+    assert!(!slide.shows_meters() && !slide.shows(Kind::Request) && slide.subject().is_none());
     slide
 }
 
@@ -114,10 +117,10 @@ fn a_request_through_the_shards_appears_at_every_reveal_and_can_be_closed() {
     let mut slide = ask(&mut lab);
     for _ in 0..2 {
         advance(&mut slide);
-        assert!(slide.explain.follow.route().is_some() && !slide.clock().playing);
+        assert!(slide.follow().route().is_some() && !slide.clock().playing);
         assert_reveals(&mut slide, &mut lab);
-        does(&mut slide, |lab| lab.explain.follow.close(&mut lab.workspace));
-        assert!(!slide.explain.follow.is_open());
+        does(&mut slide, |lab| lab.workspace.close_explanation());
+        assert!(!slide.shows(Kind::Request));
         does(&mut slide, |lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided));
     }
 }
@@ -138,7 +141,7 @@ fn a_request_after_a_fault_appears_at_the_stop_and_survives_editing() {
     while slide.needs_frame() {
         slide.tick(100.0, &mut || true);
     }
-    assert!(slide.explain.follow.trace().is_some());
+    assert!(slide.follow().trace().is_some());
     assert_reveals(&mut slide, &mut lab);
     let before = lab.teach.present.list().to_vec();
     does(&mut lab, |lab| lab.teach.present.begin_draft(&mut lab.workspace, &mut lab.teach.guided, Some(0)));
@@ -150,7 +153,7 @@ fn a_request_after_a_fault_appears_at_the_stop_and_survives_editing() {
 fn a_run_on_no_list_keeps_its_request_after_a_reload_and_for_students() {
     let mut lab = after_a_partition();
     does(&mut lab, |lab| lab.follow_request(Choice::Latest(ClientId(0))));
-    let followed = lab.explain.follow.operation().expect("the client has sent one");
+    let followed = lab.followed_operation().expect("the client has sent one");
     let effects = does(&mut lab, |lab| lab.teach.present.start(&mut lab.workspace));
     let stored = effects.iter().find_map(|effect| match effect {
         Effect::Store(STORED_SCREEN, stored) => Some(stored),
@@ -163,9 +166,9 @@ fn a_run_on_no_list_keeps_its_request_after_a_reload_and_for_students() {
     lab.teach.present.share_current(&mut lab.workspace);
     let mut student = open(&lab.teach.present.shared().expect("a link").address[BASE.len()..]);
     for lab in [&mut lab, &mut reloaded, &mut student] {
-        assert!(!lab.explain.follow.is_open());
+        assert!(!lab.shows(Kind::Request));
         advance(lab);
-        assert_eq!(lab.explain.follow.operation(), Some(followed));
+        assert_eq!(lab.followed_operation(), Some(followed));
     }
 }
 
@@ -197,7 +200,9 @@ fn a_hot_shard_shows_its_skew_with_the_question_and_its_queue_at_the_reveal() {
     let bar = slide.design.sharding.bar(&slide.workspace, Side::A, SIZE.width).expect("it has ranges");
     let histogram = bar.histogram.expect("the keys are skewed");
     assert!(histogram.groups[0].columns[0].height > 0.0 && histogram.note.is_none());
-    assert!(slide.teach.present.is_detailed(&slide.workspace) && !slide.page().restrictions.slide.hides_load);
+    assert!(
+        slide.teach.present.is_detailed(&slide.workspace) && !slide.page().hosting.slide.unwrap().hides_load
+    );
     assert_reveals(&mut slide, &mut lab);
     assert!(slide.run(Side::A).load.nodes[0].refused > 0.0);
 }
@@ -245,8 +250,8 @@ fn a_slide_asks_about_the_last_read_and_its_fix_works_until_the_next_press() {
     assert_eq!(answered, [true, true, false]);
     assert_reveals(&mut slide, &mut lab);
     let stale = requests(&slide)[2].outcome;
-    assert_eq!(slide.explain.watch.offer(), Some("Use a session token"));
-    does(&mut slide, |lab| lab.explain.watch.accept_offer(&mut lab.workspace));
+    assert_eq!(slide.watch().offer(), Some("Use a session token"));
+    does(&mut slide, |lab| lab.with_work(crate::explain::watch::Watch::accept_offer));
     play_to_response(&mut slide);
     assert!(requests(&slide)[2].outcome.is_success() && requests(&slide)[2].outcome != stale);
     advance(&mut slide);

@@ -110,7 +110,7 @@ impl Tab {
 
     pub(super) fn address(&mut self) -> String {
         let route = self.lab.workspace.own_route().expect("short");
-        if self.lab.workspace.page.route.is_lab() {
+        if self.lab.workspace.page.allowed().panels {
             route.print()
         } else {
             self.lab.workspace.page.route.print()

@@ -35,7 +35,7 @@ fn work(lab: &Lab) -> String {
     let runs: Vec<_> = workspace.runs.all().map(|run| run.session.scenario()).collect();
     let tree = workspace.branches.tree();
     let branches: Vec<_> = tree.iter().map(|(branch, depth)| (&branch.name, depth)).collect();
-    let assignment = (&workspace.page.restrictions.assignment, &workspace.page.restrictions.puzzle_run);
+    let assignment = (&workspace.page.hosting.assignment.code, &workspace.page.hosting.assignment.puzzle_run);
     format!(
         "{runs:?} {branches:?} {:?} {assignment:?} {}",
         lab.teach.present.list(),

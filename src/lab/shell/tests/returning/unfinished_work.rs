@@ -8,6 +8,7 @@ use netsplit_sim::ids::NodeId;
 use super::page;
 use super::tab::{STORAGE, Tab, stored};
 use crate::shell::Lab;
+use crate::shell::tests::driver::Driver;
 use crate::state::page::effect::Effect;
 use crate::state::page::outbox::Offer;
 use crate::state::page::panels::Panel;
@@ -391,7 +392,9 @@ fn full_storage_is_reported_for_a_level_but_not_in_a_presentation() {
     let win = |lab: &mut Lab| lab.teach.guided.record_played(&mut lab.workspace.out, "level.shop".to_owned());
     for is_presenting in [false, true] {
         let mut lab = page("#/challenge/shop");
-        lab.workspace.page.restrictions.is_presenting = is_presenting;
+        if is_presenting {
+            lab.apply(|lab| lab.teach.present.start(&mut lab.workspace));
+        }
         assert_eq!(warns_when_full(&mut lab, PROGRESS_NOT_SAVED, win), !is_presenting);
     }
 }

@@ -5,6 +5,7 @@ pub(crate) mod copies;
 pub(crate) mod history;
 pub(crate) mod owners;
 
+use netsplit_scenario::Scenario;
 use netsplit_scenario::metrics::lost_writes::LostWrite;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
@@ -98,6 +99,23 @@ impl Values {
     }
 }
 
+pub(crate) fn uses_quiet_key(scenario: &Scenario) -> bool {
+    let is_for_it = |action: &StepAction| matches!(action, StepAction::Do(Action::Operate(_, call)) if call.key() == Key::QUIET);
+    scenario.script.iter().any(|step| is_for_it(&step.action))
+}
+
+/// Decides whose values a run follows.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Wanted {
+    pub(crate) key: Key,
+    pub(crate) is_in_scene: bool,
+}
+
+impl Wanted {
+    /// For a run that isn't on the map.
+    pub(crate) const FIRST_KEY: Self = Self { key: Key(0), is_in_scene: false };
+}
+
 /// The entries of one key, in a list that is ordered by key.
 pub(crate) fn entries_of(all: &[KeyView], key: Key) -> &[KeyView] {
     &all[all.partition_point(|held| held.key < key)..all.partition_point(|held| held.key <= key)]
@@ -105,15 +123,15 @@ pub(crate) fn entries_of(all: &[KeyView], key: Key) -> &[KeyView] {
 
 impl Run {
     /// Whether single values matter even if the user isn't watching: who has the seat, or how far one write has spread.
-    fn is_about_values(&self) -> bool {
+    fn is_about_values(&self, is_in_scene: bool) -> bool {
         let follows_writes =
-            self.has_only_manual_requests() || self.is_guided && self.session.scenario().keys == 1;
+            self.has_only_manual_requests() || is_in_scene && self.session.scenario().keys == 1;
         self.is_from_scene() || follows_writes && !self.session.is_sharded()
     }
 
-    pub(super) fn update_values(&mut self, key: Key) {
+    pub(super) fn update_values(&mut self, Wanted { key, is_in_scene }: Wanted) {
         let known = self.values.take().filter(|known| known.history.continues(&self.session, key));
-        if !self.is_watched && !self.is_about_values() {
+        if !self.is_watched && !self.is_about_values(is_in_scene) {
             return;
         }
         let mut values = known.unwrap_or_else(|| Values::new(KeyHistory::new(&self.session, key)));
@@ -165,7 +183,7 @@ impl Run {
     }
 
     pub(crate) fn uses_quiet_key(&self) -> bool {
-        self.scripted_calls().any(|call| call.key() == Key::QUIET)
+        uses_quiet_key(self.session.scenario())
     }
 
     pub(crate) fn has_cache(&self, client: ClientId) -> bool {

@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use super::snapshot::Snapshot;
 use crate::state::page::work::Edit;
+use crate::state::views::Stack;
 use crate::state::workspace::branches::Branches;
 
 /// The most steps that are kept of each of the two kinds.
@@ -37,6 +38,8 @@ pub(in crate::state::workspace) struct History {
     pub(super) offered: u64,
     /// Each session's number of changes when they were last counted.
     pub(super) counted: [u64; 2],
+    /// The views before the action in progress.
+    pub(super) stack: Rc<Stack>,
 }
 
 /// A stack of steps for each [`Direction`].
@@ -49,6 +52,8 @@ pub(super) struct RunStep {
     /// The branch that has to be open before the step is applied.
     pub(super) branch: usize,
     pub(super) change: RunChange,
+    /// The views to swap in. `None` if the step is from before a reload.
+    pub(super) stack: Option<Rc<Stack>>,
 }
 
 #[derive(Clone)]
@@ -69,7 +74,7 @@ impl History {
         if done.len() >= MOST {
             done.remove(0);
         }
-        done.push(RunStep { action: self.action, branch, change });
+        done.push(RunStep { action: self.action, branch, change, stack: Some(Rc::clone(&self.stack)) });
     }
 
     pub(super) fn push_edit(&mut self, edit: Edit) {
@@ -104,7 +109,12 @@ impl History {
         for (steps, counts) in self.runs.0.iter_mut().zip(counts) {
             steps.clear();
             for counts in counts {
-                steps.push(RunStep { action: self.action, branch, change: RunChange::Sessions(*counts) });
+                steps.push(RunStep {
+                    action: self.action,
+                    branch,
+                    change: RunChange::Sessions(*counts),
+                    stack: None,
+                });
                 self.action += 1;
             }
         }

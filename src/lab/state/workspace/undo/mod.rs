@@ -2,15 +2,19 @@
 //!
 //! Everything that one action changes is undone together. Changes of a session are counted at the end of the action, so the
 //! code that makes them doesn't report them. Other changes are reported: see `keep_runs_for_undo`,
-//! `keep_branches_for_undo` and the outbox's `report_edit`.
+//! `keep_branches_for_undo` and the outbox's `report_edit`. Opening or closing a view is no step, but each step of the runs
+//! restores the views that were open before it.
 
 pub(super) mod history;
 mod snapshot;
+
+use std::rc::Rc;
 
 use netsplit_scenario::Session;
 
 use super::branches::Branches;
 use super::{Event, Workspace, texts};
+use crate::state::page::host::Host;
 use crate::state::page::work::{Edit, Work};
 use crate::state::run::side::Side;
 use history::{Direction, RunChange, RunHistory, RunStep};
@@ -55,6 +59,7 @@ impl Workspace {
             self.out.withdraw_undo();
         }
         self.history.action += 1;
+        self.history.stack = Rc::clone(&self.views.stack);
     }
 
     /// Call it after a change of the branches, with the branches as they were.
@@ -95,8 +100,8 @@ impl Workspace {
 
     /// The number of the action that would be undone or redone.
     fn next_action(&self, direction: Direction) -> Option<u64> {
-        let route = &self.page.route;
-        let in_runs = self.next_in_runs(direction).filter(|_| !route.is_chapter() && !route.is_page());
+        let has_own_run = matches!(self.page.hosting.host, Host::Lab | Host::Embed);
+        let in_runs = self.next_in_runs(direction).filter(|_| has_own_run);
         in_runs.max(self.next_edit(direction).map(|(action, _)| action))
     }
 
@@ -144,7 +149,7 @@ impl Workspace {
         let (_, Edit { from, mut to, .. }) = self.history.edits[direction as usize].remove(index);
         // A puzzle's diagram keeps its own moves, so its run may have changed without a step.
         if let Work::Puzzle { run, .. } = &mut to {
-            run.clone_from(&self.page.restrictions.puzzle_run);
+            run.clone_from(&self.page.hosting.assignment.puzzle_run);
         }
         let reverse = Edit { from: to, to: from, field: None };
         self.events.push(Event::Reverted(Box::new(reverse.clone())));
@@ -159,8 +164,10 @@ impl Workspace {
                 action,
                 branch: self.branches.current,
                 change: RunChange::Sessions([1, 0]),
+                stack: None,
             });
         }
+        let (open, mut restored) = (Rc::clone(&self.views.stack), None);
         while let Some(step) = self.history.runs.0[direction as usize].pop_if(|step| step.action == action) {
             let change = match step.change {
                 RunChange::Sessions(counts) => {
@@ -174,9 +181,13 @@ impl Workspace {
                 }
                 RunChange::Runs(snapshot) => RunChange::Runs(self.swap_runs(&snapshot)),
             };
-            let reverse = RunStep { action: self.history.action, branch: self.branches.current, change };
+            restored = step.stack;
+            let stack = Some(Rc::clone(&open));
+            let reverse =
+                RunStep { action: self.history.action, branch: self.branches.current, change, stack };
             self.history.runs.0[direction.opposite() as usize].push(reverse);
         }
+        restored.into_iter().for_each(|stack| self.restore_stack(stack));
         self.synchronize(Side::A);
     }
 

@@ -50,7 +50,7 @@ impl Workspace {
             branches: self.branches.clone(),
             example: self.example,
             speed: self.clock.speed,
-            assignment: self.page.restrictions.assignment.clone(),
+            assignment: self.page.hosting.assignment.code.clone(),
         })
     }
 
@@ -66,13 +66,13 @@ impl Workspace {
         }
         (self.example, self.clock.speed) = (snapshot.example, snapshot.speed);
         // An open assignment has its own steps, so it changes here only if the runs had closed it.
-        if snapshot.assignment.is_some() != self.page.restrictions.assignment.is_some() {
-            self.page.restrictions.assignment.clone_from(&snapshot.assignment);
+        if snapshot.assignment.is_some() != self.page.hosting.assignment.code.is_some() {
+            self.page.hosting.assignment.code.clone_from(&snapshot.assignment);
             self.events.extend(snapshot.assignment.clone().map(Event::AssignmentReopened));
         }
         self.resume(FIRST_SEEK);
         self.refresh(Side::A);
-        self.page.route = self.own_route().unwrap_or(Route::Lab);
+        self.page.set_route(self.own_route().unwrap_or(Route::Lab));
         self.out.push(Effect::ReplaceAddress(self.page.route.print()));
         open
     }

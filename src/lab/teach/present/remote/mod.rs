@@ -9,6 +9,7 @@ use netsplit_sim::time::Time;
 
 use super::{Present, link, texts, timing};
 use crate::state::page::effect::Effect;
+use crate::state::page::host::{Host, SlideMode};
 use crate::state::page::outbox::Outbox;
 use crate::state::page::route::{Audience, Route};
 use crate::state::page::suffix::Suffix;
@@ -25,7 +26,7 @@ const BOUNCE_MS: f64 = 600.0;
 impl Present {
     /// Ends the presentation if the address now leads elsewhere. A run that is on no list may continue at another address.
     pub(crate) fn follow_route(&mut self, workspace: &mut Workspace) {
-        if self.at.is_some() || !workspace.page.route.is_lab() {
+        if self.at.is_some() || !workspace.page.allowed().panels {
             self.stop_presenting(workspace);
         }
     }
@@ -44,7 +45,7 @@ impl Present {
 
     fn switch_on(&mut self, workspace: &mut Workspace, audience: Audience) {
         workspace.clear_screen();
-        workspace.page.restrictions.is_presenting = true;
+        workspace.page.hosting.slide = Some(SlideMode::default());
         workspace.clock.playing = false;
         workspace.page.panel = None;
         self.set_preparing(false);
@@ -60,7 +61,7 @@ impl Present {
             return;
         }
         (self.blank, self.shared) = (false, None);
-        workspace.page.restrictions.is_presenting = false;
+        workspace.page.hosting.slide = None;
         workspace.clock.playing = false;
         self.store_screen(&mut workspace.out);
         workspace.out.push(Effect::Projector(false));
@@ -108,7 +109,7 @@ impl Present {
         if let Some(last) = list.len().checked_sub(1) {
             (self.is_from_link, self.expanded) = (list::write(&list) != self.stored, None);
             self.list = list;
-            workspace.page.restrictions.assignment = None;
+            workspace.page.hosting.assignment.code = None;
             self.switch_on(workspace, audience);
             self.show_entry(workspace, guided, index.min(last), Step::Hidden);
         } else {
@@ -175,7 +176,7 @@ impl Present {
 
     /// Restores the presentation of a run that is on no list, at its start and with its answer hidden.
     pub fn resume_after_reload(&mut self, workspace: &mut Workspace, stored: &str) {
-        let can_present = !self.on && (workspace.page.route.is_lab() || workspace.page.route.is_chapter());
+        let can_present = !self.on && matches!(workspace.page.hosting.host, Host::Lab | Host::Scene(_));
         let Some((place, question)) = stored.split_once(' ').filter(|_| can_present) else { return };
         let (place, view) = place.split_once('?').unwrap_or((place, ""));
         if let Some(Ok(begins)) = place.strip_prefix('-').map(str::parse) {
@@ -202,7 +203,7 @@ impl Present {
     }
 
     /// Called once per frame. A revealed run that is changed live plays on freely, since its bookmarks don't apply to it.
-    pub(crate) fn tick(&mut self, workspace: &mut Workspace, has_pin: bool) {
+    pub(crate) fn tick(&mut self, workspace: &mut Workspace) {
         let now_ms = workspace.clock.clock_ms;
         if self.showing.bets_until_ms.take_if(|until| *until <= now_ms).is_some() {
             workspace.out.announce(texts::ASK_FOR_PREDICTIONS);
@@ -215,7 +216,9 @@ impl Present {
             self.showing.is_live = true;
             // The pinned slider adds no event, and its table needs the same events in both designs.
             let steps = workspace.runs[Side::A].session.scenario().script.len();
-            if has_pin && self.showing.planned.as_ref().is_some_and(|plan| steps <= plan.script.len()) {
+            if workspace.shows_slider()
+                && self.showing.planned.as_ref().is_some_and(|plan| steps <= plan.script.len())
+            {
                 return;
             }
             for &side in workspace.runs.sides() {

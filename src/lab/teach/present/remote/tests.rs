@@ -212,7 +212,7 @@ fn click(lab: &mut Lab, key: fn(&mut Lab)) -> Screen {
         place: seen(lab),
         hash: lab.run(Side::A).session.hash(),
         is_decided: lab.teach.present.is_decided(&lab.workspace, &lab.teach.guided),
-        table: lab.compare.trade.table(lab.run(Side::A)),
+        table: lab.table(),
     }
 }
 
@@ -401,7 +401,7 @@ fn the_remote_steps_through_scenes_and_terms_to_the_next_entry() {
     say(&mut lab, |lab| {
         lab.apply(|lab| lab.teach.present.go_back(&mut lab.workspace, &mut lab.teach.guided));
     });
-    assert!(matches!(lab.teach.present.kind(), Kind::Scene(_)) && lab.workspace.page.route.is_lab());
+    assert!(matches!(lab.teach.present.kind(), Kind::Scene(_)) && lab.workspace.page.allowed().panels);
     lab.apply(|lab| lab.teach.present.on_scene_loaded(&mut lab.workspace, &mut lab.teach.guided));
     assert_eq!(lab.teach.present.showing.scene_keys, ["End"]);
 }

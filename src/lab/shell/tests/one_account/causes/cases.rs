@@ -1,9 +1,10 @@
 //! Overlapping faults whose exact words and steps matter.
 
 use super::*;
-use crate::explain::stepper::Start;
 use crate::results::status::tests::said;
 use crate::state::page::emphasis::plain;
+use crate::state::views::Kind;
+use crate::state::views::Start;
 
 const ISOLATE_ASHBURN: Action = Action::Site(SiteId(0), SiteAction::CutOff);
 
@@ -96,7 +97,7 @@ fn next_goes_through_the_folded_part_of_a_long_list() {
         let leader = lab.run(Side::A).leader().unwrap();
         after(&mut lab, &[(Action::Crash(leader), 2_500), (Action::Restart(leader), 500)]);
     }
-    lab.apply(|lab| lab.explain.open_steps(&mut lab.workspace, Start::First));
+    lab.apply(|lab| lab.workspace.open_steps(Side::A, None, Start::First));
     stepper::wait_for_steps(&mut lab);
     assert!(stepper::is_folded(&lab));
     assert_in_order(&walk(&mut lab), &["crashed", "was elected", "restarted"].repeat(4));
@@ -123,7 +124,7 @@ fn a_link_to_a_write_that_was_never_overwritten_opens_at_its_moment_without_the_
     let code = "3.PX2bBom9hMe8AT7QDr3ASuaj_CVD6oTNVYu9b1XID6aetDRU5xX1t7nIlvwfx7vT-FNfGIZBgc85kuxqcmlj";
     let moment = open(&format!("#/lab/{code}")).run(Side::A).session.now();
     let mut lab = open(&format!("#/lab/{code}?why=overwritten-588&step=3,33499450000"));
-    assert_eq!((lab.run(Side::A).session.now(), lab.explain.stepper.is_open()), (moment, false));
+    assert_eq!((lab.run(Side::A).session.now(), lab.shows(Kind::Steps)), (moment, false));
     play_to(&mut lab, Time(33_499_450_000));
     assert!(lab.run_mut(Side::A).session.lost_writes().overwritten.is_empty());
     assert!(matches!(lab.status(Side::A).unwrap().why, Some(Subject::Unserved(_))));

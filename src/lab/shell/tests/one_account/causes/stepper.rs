@@ -4,9 +4,9 @@ use netsplit_sim::ids::EventId;
 
 use super::*;
 pub(super) use crate::explain::finding::bars::Look;
-use crate::explain::stepper::Start;
 use crate::state::run::causes::Subject;
 use crate::state::run::causes::cause::Cause;
+use crate::state::views::Start;
 
 pub(super) struct Step {
     pub(super) at: Time,
@@ -42,30 +42,27 @@ pub(super) fn wait_for_steps(lab: &mut Lab) {
 /// Clicks the headline's “Why?”.
 pub(super) fn open(lab: &mut Lab) {
     let why = lab.status(Side::A).and_then(|status| status.why);
-    lab.apply(|lab| lab.explain.stepper.open_at(&mut lab.workspace, Side::A, why, Start::First));
+    lab.apply(|lab| lab.workspace.open_steps(Side::A, why, Start::First));
     wait_for_steps(lab);
 }
 
 pub(super) fn close(lab: &mut Lab) {
-    lab.apply(|lab| lab.explain.stepper.close(&mut lab.workspace));
+    lab.apply(|lab| lab.workspace.close_explanation());
     settle(lab);
 }
 
 /// The index of the current step. `None` if there are no steps.
 pub(super) fn position(lab: &Lab) -> Option<usize> {
-    lab.explain.stepper.current().map(|(_, index)| index)
+    lab.steps().map(|(_, index)| index)
 }
 
 pub(super) fn is_folded(lab: &Lab) -> bool {
-    lab.explain
-        .stepper
-        .current()
-        .is_some_and(|(finding, _)| finding.steps.iter().any(|step| step.detail.is_folded))
+    lab.steps().is_some_and(|(finding, _)| finding.steps.iter().any(|step| step.detail.is_folded))
 }
 
 /// The moment up to which it has steps.
 pub(super) fn end(lab: &Lab) -> Time {
-    lab.explain.stepper.end()
+    lab.workspace.views.steps().unwrap().end
 }
 
 /// Clicks Next up to the last step. `visit` sees the lab at each step, after the earlier ones.
@@ -73,20 +70,20 @@ pub(super) fn walk(lab: &mut Lab, visit: &mut dyn FnMut(&mut Lab, &Step, &[Step]
     let mut steps = Vec::new();
     loop {
         settle(lab);
-        let (finding, index) = lab.explain.stepper.current().expect("it stays open");
+        let (finding, index) = lab.steps().expect("it stays open");
         let own = &finding.steps[index];
         let [text, lead, reason] = [&own.text, &own.detail.lead, &own.detail.reason].map(|text| words(text));
         let step = Step { at: own.at, event: own.event, text, lead, reason };
         visit(lab, &step, &steps);
         steps.push(step);
-        if !lab.apply(|lab| lab.explain.stepper.go(&mut lab.workspace, true)) {
+        if !lab.apply(|lab| lab.works.turn(&mut lab.workspace, true)) {
             return steps;
         }
     }
 }
 
 pub(super) fn answer(lab: &Lab) -> Option<Answer> {
-    let (finding, _) = lab.explain.stepper.current()?;
+    let (finding, _) = lab.steps()?;
     let bars =
         finding.bars.iter().map(|bar| Bar { look: bar.look, text: words(&bar.step.text), from: bar.from });
     Some(Answer {

@@ -4,11 +4,13 @@
 use netsplit_protocols::{ALL, on_demand, scripted};
 use netsplit_scenario::{Scenario, link};
 
-use super::panels::Panel;
-use super::route::{Embedded, Route, Tool};
-use super::suffix::{BEFORE, PIN, REQUEST, SHARE, Suffix, TAB, YEAR};
 use crate::state::examples;
 use crate::state::on_demand::has_script;
+use crate::state::page::panels::Panel;
+use crate::state::page::route::{Embedded, Route, Tool};
+use crate::state::page::suffix::{SHARE, Suffix, TAB};
+use crate::state::run::values::uses_quiet_key;
+use crate::state::views::{Kind, Module};
 
 /// The parts that something needs besides the first download. The default is nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -16,6 +18,8 @@ pub struct Needs {
     /// One bit for each index in [`ALL`].
     protocols: u32,
     pub sharding: bool,
+    /// The view of a watched key.
+    pub watch: bool,
     /// The panels, the explanations and the teaching tools.
     pub tools: bool,
     /// The code that runs a script, and the JavaScript engine.
@@ -25,11 +29,20 @@ pub struct Needs {
 }
 
 impl Needs {
-    const NOTHING: Self =
-        Self { protocols: 0, sharding: false, tools: false, scripting: false, assignments: false };
+    const NOTHING: Self = Self {
+        protocols: 0,
+        sharding: false,
+        watch: false,
+        tools: false,
+        scripting: false,
+        assignments: false,
+    };
     pub const ALL_PROTOCOLS: Self = Self { protocols: u32::MAX, sharding: true, ..Self::NOTHING };
+    /// Any run without a script, which may open by watching a key.
+    pub const ANY_RUN: Self = Self { watch: true, ..Self::ALL_PROTOCOLS };
+    pub const WATCH: Self = Self { watch: true, ..Self::NOTHING };
     /// The tools can start any built-in protocol. Scripting and assignments aren't included, because most visits need neither.
-    pub const EVERYTHING: Self = Self { tools: true, ..Self::ALL_PROTOCOLS };
+    pub const EVERYTHING: Self = Self { tools: true, ..Self::ANY_RUN };
     pub const SCRIPTING: Self = Self { scripting: true, ..Self::NOTHING };
     pub const ASSIGNMENTS: Self = Self { assignments: true, ..Self::EVERYTHING };
 
@@ -42,6 +55,7 @@ impl Needs {
         Self {
             protocols: on_demand.map_or(0, |entry| 1 << entry.index),
             sharding: scenario.has_controller(),
+            watch: uses_quiet_key(scenario),
             ..Self::default()
         }
     }
@@ -52,11 +66,10 @@ impl Needs {
             let example = examples::ALL.iter().find(|example| example.id == id);
             example.map(|example| Self::of_run(&example.scenario())).unwrap_or_default()
         };
-        // A tab or “Why?” fetches the tools when it is drawn. But a followed request needs them to find its trace, and the
-        // diagram and the table of two designs need them to read their settings.
         let view = Suffix::of(hash);
-        let needs_tools = [REQUEST, SHARE, BEFORE].iter().any(|name| view.get(name).is_some())
-            || view.get(TAB) == Some(Panel::SPACE_TIME.0);
+        let opens = |module| Kind::in_link(&view).any(|kind| kind.traits().module == module);
+        // Any other panel fetches the tools when it is drawn, but the diagram needs them to read its settings.
+        let has_panel = view.get(SHARE).is_some() || view.get(TAB) == Some(Panel::SPACE_TIME.0);
         let route = Route::parse(hash);
         let linked = match &route {
             // The lab reports a damaged link when it opens it.
@@ -66,18 +79,16 @@ impl Needs {
             _ => Self { scripting: has_script(hash), ..Self::default() },
         };
         let needs = match route {
-            Route::Run(_) if needs_tools => Self::EVERYTHING,
-            Route::Embed(_, shown) if shown == Embedded::Diagram || view.get(BEFORE).is_some() => {
-                Self::EVERYTHING
-            }
-            Route::Run(_) | Route::Embed(..) if view.get(PIN).or(view.get(YEAR)).is_some() => {
-                Self::EVERYTHING
-            }
+            Route::Run(_) if has_panel => Self::EVERYTHING,
+            Route::Embed(_, Embedded::Diagram) => Self::EVERYTHING,
+            Route::Run(_) | Route::Embed(..) if opens(Module::Tools) => Self::EVERYTHING,
             // The run's undo history and branches may have other protocols.
-            Route::Lab | Route::Run(_) | Route::Example(_) if is_return => Self::ALL_PROTOCOLS,
+            Route::Lab | Route::Run(_) | Route::Example(_) if is_return => Self::ANY_RUN,
             Route::Lab => of_example(examples::welcome_id(hash)),
             Route::Example(id) => of_example(&id),
-            Route::Run(_) | Route::Embed(..) => linked,
+            Route::Run(_) | Route::Embed(..) => {
+                Self { watch: linked.watch || opens(Module::Watch), ..linked }
+            }
             Route::Assignment(..)
             | Route::Homework(_)
             | Route::Compare(_, _, Some(_))
@@ -100,7 +111,8 @@ impl Needs {
     /// The end of a shared link, such as `?raft&sharding`. It names the modules, so that the page can fetch them before it
     /// is able to decode the link. Everything that reads a link ignores it.
     pub fn link_suffix(self) -> String {
-        let modules = self.modules();
+        // The link's key already says that it is watched.
+        let modules = Self { watch: false, ..self }.modules();
         if modules.is_empty() { String::new() } else { format!("?{}", modules.join("&")) }
     }
 
@@ -109,6 +121,7 @@ impl Needs {
         let mut modules: Vec<&str> = self.protocols().filter_map(on_demand::module_name).collect();
         modules.extend(self.sharding.then_some(on_demand::SHARDING));
         modules.extend(self.scripting.then_some(scripted::MODULE));
+        modules.extend(self.watch.then_some("watch"));
         modules.extend(self.tools.then_some("tools"));
         modules.extend(self.assignments.then_some("assignments"));
         modules
@@ -158,7 +171,10 @@ mod tests {
     #[test]
     fn a_return_needs_all_protocols_and_other_pages_need_everything() {
         let run = Route::Run(code(r#"protocol = { name = "primary-backup" }"#)).print();
-        assert_eq!(Needs::of_address(&run, true), Needs::ALL_PROTOCOLS);
+        assert_eq!(Needs::of_address(&run, true), Needs::ANY_RUN);
+        for (key, needs) in [("x", Needs::WATCH), ("1", Needs::WATCH), ("none", Needs::default())] {
+            assert_eq!(Needs::of_address(&format!("{run}?key={key}"), false), needs);
+        }
         for hash in ["#/open/grading", "#/task/abc"] {
             assert_eq!(Needs::of_address(hash, false), Needs::ASSIGNMENTS, "{hash}");
         }

@@ -1,4 +1,4 @@
-//! The workspace's part of the view that a link carries: the open tab and the selection.
+//! The open panel and the selection in a link.
 
 use netsplit_sim::ids::{Key, NodeId};
 
@@ -31,11 +31,6 @@ impl Workspace {
             }
         }
         view.add_index(suffix::NODE, run.selected_node().map(NodeId::index));
-        match self.chosen_key() {
-            Some(Key::QUIET) => view.add(suffix::KEY, &suffix::QUIET_KEY),
-            None if self.runs[Side::A].uses_quiet_key() => view.add(suffix::KEY, &suffix::NO_KEY),
-            key => view.add_index(suffix::KEY, key.map(|key| key.0 as usize)),
-        }
         let selection = if run.pointed.chose_shard { suffix::SELECTED_SHARD } else { suffix::SELECTED_KEY };
         view.add_index(selection, run.pointed.chosen.map(|key| key.0 as usize));
     }
@@ -71,12 +66,6 @@ impl Workspace {
         let side = self.runs.shown_side();
         let keys = self.runs[side].session.scenario().keys as usize;
         let key = |name| view.index(name, keys).map(|index| Key(index as u32));
-        match (view.get(suffix::KEY), key(suffix::KEY)) {
-            (Some(suffix::NO_KEY), _) => self.choose_key(None),
-            (Some(suffix::QUIET_KEY), _) => self.watch(Key::QUIET),
-            (_, Some(key)) => self.watch(key),
-            _ => {}
-        }
         let run = &mut self.runs[side];
         if let Some(index) = view.index(suffix::NODE, run.names.nodes.len()) {
             run.select(Some(Selected::Target(Target::Endpoint(NodeId(index as u16).into()))));
