@@ -74,7 +74,9 @@ fn shortcut(lab: &Lab, event: &KeyboardEvent, is_menu_open: bool) -> Option<Requ
         && !is_menu_open
         && !matches!(tag.as_str(), "input" | "select");
     let closed = key.find(|sign| match sign {
-        "Escape" if lab.escape_target().is_some() => request(|lab, _| lab.escape()),
+        "Escape" if lab.escape_target().is_some_and(|target| !is_menu_open || target.precedes_menus()) => {
+            request(|lab, _| lab.escape())
+        }
         "ArrowLeft" | "ArrowRight" if has_steps => {
             let is_forward = sign == "ArrowRight";
             request(move |lab, _| _ = lab.works.turn(&mut lab.workspace, is_forward))

@@ -11,8 +11,25 @@ use crate::state::widgets::lazy;
 use crate::state::widgets::panel::View;
 use crate::state::widgets::prelude::*;
 
+// The explanations have their layout before their code, so that the page doesn't jump when that arrives.
+static STEPS_TO_COME: ViewCode =
+    ViewCode { class: |_| Some("stepping"), ..ViewCode::new(Kind::Steps, Column::Whole(placeholder)) };
+static REQUEST_TO_COME: ViewCode =
+    ViewCode { class: |_| Some("following"), ..ViewCode::new(Kind::Request, Column::Whole(placeholder)) };
+
+/// “Done” works even if the download fails.
+fn placeholder(handle: &Handle) -> Html {
+    lazy::wanted();
+    let onclick = handle.press(|lab, _| lab.workspace.close_explanation());
+    html! {
+        <section class="view-placeholder">
+            { lazy::placeholder() }<button type="button" class="pill" data-control="view-close" {onclick}>{ texts::DONE }</button>
+        </section>
+    }
+}
+
 pub(super) fn provide_first() {
-    provide(&list::METERS);
+    [&list::METERS, &STEPS_TO_COME, &REQUEST_TO_COME].into_iter().for_each(provide);
 }
 
 pub(super) fn provide_watch() {
@@ -27,14 +44,16 @@ pub(super) fn provide_tools() {
         .for_each(provide);
 }
 
-/// The code of a view, or `None` while it is being downloaded. The tools bring all views with them.
-fn wanted(kind: Kind) -> Option<&'static ViewCode> {
-    code(kind).or_else(|| lazy::wanted().and(None))
+/// The meters stay until the view's code has arrived. The tools bring all views with them.
+fn code_or_meters(kind: Kind) -> &'static ViewCode {
+    code(kind).unwrap_or_else(|| {
+        lazy::wanted();
+        &list::METERS
+    })
 }
 
-/// The meters stay until the top view's code has arrived.
 pub(super) fn top(lab: &Lab) -> &'static ViewCode {
-    wanted(lab.workspace.top()).or_else(|| code(Kind::Meters)).unwrap_or(&list::METERS)
+    code_or_meters(lab.workspace.top())
 }
 
 /// The class of `main`.
@@ -45,18 +64,10 @@ pub(super) fn class(lab: &Lab) -> Option<&'static str> {
 /// The column of the explanation, or else of the top view.
 pub(super) fn column(handle: &Handle) -> Html {
     let lab = &*handle.read();
-    let code = lab.workspace.views.explanation().map_or_else(|| Some(top(lab)), wanted);
-    match code.map(|code| code.column) {
-        Some(Column::Whole(part)) => html! { <Part handle={handle.clone()} part={Draw(part)} /> },
-        Some(Column::BelowHeadline { .. }) if column::is_empty(lab) => Html::default(),
-        Some(Column::BelowHeadline { .. }) => html! { <column::ResultColumn handle={handle.clone()} /> },
-        // “Done” works even if the download fails.
-        None => html! {
-            <section class="view-placeholder">
-                { lazy::placeholder() }
-                <button type="button" class="pill" data-control="view-close" onclick={handle.press(|lab, _| lab.workspace.close_explanation())}>{ texts::DONE }</button>
-            </section>
-        },
+    match code_or_meters(lab.workspace.front()).column {
+        Column::Whole(part) => html! { <Part handle={handle.clone()} part={Draw(part)} /> },
+        Column::BelowHeadline { .. } if column::is_empty(lab) => Html::default(),
+        Column::BelowHeadline { .. } => html! { <column::ResultColumn handle={handle.clone()} /> },
     }
 }
 

@@ -158,7 +158,7 @@ impl Works {
 
     pub(crate) fn react(&mut self, workspace: &mut Workspace, event: &Event) {
         for kind in Kind::ALL {
-            if matches!(event, Event::Replaced | Event::KeptB) || *event == Event::Reopened(kind) {
+            if [Event::Replaced, Event::Reopened(kind)].contains(event) {
                 self.stop(workspace, kind);
             } else if let Some(work) = self.of_mut(kind).filter(|_| workspace.views.has(kind)) {
                 work.react(workspace, event);

@@ -17,6 +17,13 @@ pub enum Escape {
     Selection,
 }
 
+impl Escape {
+    /// Whether it comes before the menus that the browser closes by itself.
+    pub fn precedes_menus(self) -> bool {
+        matches!(self, Self::Gesture(_) | Self::MapMenu(_) | Self::SentenceMenu | Self::ShareCard)
+    }
+}
+
 impl Lab {
     /// `None` if Escape would do nothing.
     pub fn escape_target(&self) -> Option<Escape> {

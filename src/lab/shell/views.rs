@@ -69,6 +69,10 @@ impl Lab {
         let mut frame = Frame { real_ms, has_time, is_held, has_changed: false };
         if let Some(work) = self.works.of_mut(kind) {
             work.tick(&mut self.workspace, &mut frame);
+        } else if kind.traits().has_steps {
+            self.workspace.drop_steps_unless_at(
+                self.workspace.views.steps().map(|steps| steps.end).unwrap_or_default(),
+            );
         }
         frame.has_changed
     }

@@ -8,7 +8,7 @@ use crate::state::examples;
 use crate::state::on_demand::has_script;
 use crate::state::page::panels::Panel;
 use crate::state::page::route::{Embedded, Route, Tool};
-use crate::state::page::suffix::{SHARE, Suffix, TAB};
+use crate::state::page::suffix::{KEY, NO_KEY, SHARE, Suffix, TAB};
 use crate::state::run::values::uses_quiet_key;
 use crate::state::views::{Kind, Module};
 
@@ -86,9 +86,10 @@ impl Needs {
             Route::Lab | Route::Run(_) | Route::Example(_) if is_return => Self::ANY_RUN,
             Route::Lab => of_example(examples::welcome_id(hash)),
             Route::Example(id) => of_example(&id),
-            Route::Run(_) | Route::Embed(..) => {
-                Self { watch: linked.watch || opens(Module::Watch), ..linked }
-            }
+            Route::Run(_) | Route::Embed(..) => Self {
+                watch: opens(Module::Watch) || linked.watch && view.get(KEY) != Some(NO_KEY),
+                ..linked
+            },
             Route::Assignment(..)
             | Route::Homework(_)
             | Route::Compare(_, _, Some(_))

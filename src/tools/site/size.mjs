@@ -7,7 +7,7 @@ import { BUDGETS, OFFLINE_BUDGETS, TOUR, tour, visits } from '../../../tests/bro
 import { launch } from '../../../tests/browser/support/harness.mjs';
 import { functions, sections } from './wasm.mjs';
 
-const MODULES = ['front', 'course', 'lab-page', 'tools', 'assignments', 'worker'].map((name) => `netsplit-${name}`);
+const MODULES = ['front', 'course', 'lab-page', 'watch', 'tools', 'assignments', 'worker'].map((name) => `netsplit-${name}`);
 
 /** @param {string} name of a function. In the lab's later modules it is still mangled, as in `_ZN4core3fmt5write`. */
 function crateOf(name) {

@@ -146,6 +146,20 @@ test('a shared link fetches its modules while the lab is still downloading', asy
   await closePage(page);
 });
 
+test('a watched key needs only its own module, which a link fetches while the lab is still downloading', async () => {
+  const link = linkOf(`protocol = { name = "primary-backup" }${THREE_NODES}`, 2000);
+  let release;
+  const held = new Promise((resolve) => { release = resolve; });
+  const { page, modules } = await openRecording(`#/lab/${link}?key=x`, (page) => page.route(/lab-page_bg/, (route) => held.then(() => route.continue())));
+  await expect.poll(() => modules).toEqual(['watch']);
+  release();
+  await page.waitForSelector('.watch-bar');
+  await page.waitForSelector('.value-strip');
+  assert.deepEqual(modules, ['watch']);
+  assertClean(page);
+  await closePage(page);
+});
+
 test('a link whose protocol fails to download says so, and opens after a retry', async () => {
   const link = linkOf(`protocol = { name = "paxos" }${THREE_NODES}`, 2000);
   const { page } = await openRecording(`#/lab/${link}`, (page) => page.route(LATER_MODULES, (route) => route.fulfill({ body: '<h1>Log in to the Wi-Fi</h1>' })));

@@ -60,12 +60,30 @@ pub(super) fn avoid_equal_columns(workspace: &mut Workspace) {
     workspace.views.update(View::Table(Rc::new(designs)));
 }
 
+/// Extends the period over the repairs that the playhead has passed, and closes the table after any other change.
+fn follow_playhead(workspace: &mut Workspace) {
+    let run = &workspace.runs[Side::A];
+    let may_follow = workspace.views.explanation().is_none() && !workspace.clock.rebuilding;
+    if let Some(old) =
+        workspace.views.designs().filter(|one| may_follow && period::changed(run) > one.changed)
+    {
+        match designs::extended(old, run) {
+            Some(new) => workspace.views.update(View::Table(Rc::new(new))),
+            None => workspace.close_view(Kind::Table),
+        }
+    }
+}
+
 impl Work for TwoDesigns {
     fn react(&mut self, workspace: &mut Workspace, event: &Event) {
         self.has_failed |= *event == Event::TrialsFailed(Requester::Trade)
             && self.awaited.is_some()
             && workspace.top() == Kind::Table;
         avoid_equal_columns(workspace);
+        // Links and the pinned slider use the period of a covered table too.
+        if *event == Event::Updated(Side::A) {
+            follow_playhead(workspace);
+        }
     }
 
     /// Both designs may have been tried already, and then the table opens without a frame's delay.
@@ -74,17 +92,8 @@ impl Work for TwoDesigns {
     }
 
     fn tick(&mut self, workspace: &mut Workspace, frame: &mut Frame<'_>) {
-        let (run, may_follow) = (&workspace.runs[Side::A], !frame.is_held && !workspace.clock.rebuilding);
-        if let Some(old) =
-            workspace.views.designs().filter(|one| may_follow && period::changed(run) > one.changed)
-        {
-            match designs::extended(old, run) {
-                Some(new) => workspace.views.update(View::Table(Rc::new(new))),
-                None => workspace.close_view(Kind::Table),
-            }
-            frame.has_changed = true;
-        }
-        frame.has_changed |= self.measure(workspace);
+        follow_playhead(workspace);
+        frame.has_changed = self.measure(workspace);
     }
 
     fn headline(&self, workspace: &Workspace, live: Headline) -> Headline {

@@ -42,7 +42,8 @@ pub struct Year {
 }
 
 struct Columns {
-    source: Source,
+    /// `None` once another run has taken its place.
+    source: Option<Source>,
     /// The previous one, and the current one.
     designs: [Design; 2],
     /// Otherwise the left column is one node.
@@ -122,6 +123,7 @@ impl Work for Year {
                     workspace.close_view(Kind::Year);
                 }
             }
+            Event::KeptB => self.columns.iter_mut().for_each(|columns| columns.source = None),
             Event::StackRestored => self.is_restored = true,
             Event::TrialsFailed(Requester::Year) => self.has_failed = true,
             Event::TrialsRetried(Requester::Year) => self.has_failed = false,
@@ -152,7 +154,7 @@ impl Work for Year {
 }
 
 impl Year {
-    fn progress(&self) -> Option<(Source, usize, bool)> {
+    fn progress(&self) -> Option<(Option<Source>, usize, bool)> {
         self.columns
             .as_ref()
             .map(|columns| (columns.source, columns.jobs().count(), columns.candidates.is_some()))
@@ -167,7 +169,7 @@ impl Year {
         match (self.columns.take(), std::mem::take(&mut self.is_restored)) {
             (None, _) => self.begin(workspace, source, Vec::new()),
             (Some(columns), true) => self.begin(workspace, source, columns.designs.into()),
-            (Some(columns), false) if columns.source != source => {
+            (Some(columns), false) if columns.source != Some(source) => {
                 self.follow_edit(workspace, columns, source)
             }
             (same, false) => self.columns = same,
@@ -198,7 +200,7 @@ impl Year {
         let run = &workspace.runs[Side::A];
         let design = design_of(run.session.scenario(), run);
         if design == columns.designs[1].scenario {
-            columns.source = source;
+            columns.source = Some(source);
             self.columns = Some(columns);
             return;
         }
@@ -237,7 +239,7 @@ impl Year {
         let steady =
             designs.iter().filter(|_| is_fair).map(|one| Job::new(one.link.clone(), plan.clone())).collect();
         self.columns = Some(Columns {
-            source,
+            source: Some(source),
             designs,
             has_previous,
             headings,

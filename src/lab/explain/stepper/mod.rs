@@ -68,11 +68,10 @@ fn spoken(step: &Step) -> String {
 }
 
 impl Work for Stepper {
-    /// The steps close when the user plays or scrubs.
     fn tick(&mut self, workspace: &mut Workspace, frame: &mut Frame<'_>) {
         self.follow_replay(workspace, frame.real_ms);
-        if self.replay.is_none() && (workspace.clock.playing || workspace.playhead() != self.moment) {
-            workspace.drop_explanation();
+        if self.replay.is_none() {
+            workspace.drop_steps_unless_at(self.moment);
         }
     }
 

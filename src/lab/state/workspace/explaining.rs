@@ -95,6 +95,13 @@ impl Workspace {
         }
     }
 
+    /// Steps close when the user plays, or scrubs away from their moment.
+    pub(crate) fn drop_steps_unless_at(&mut self, moment: Time) {
+        if self.clock.playing || self.playhead() != moment {
+            self.drop_explanation();
+        }
+    }
+
     /// False if a link locks the time.
     pub fn can_go_back(&self) -> bool {
         !self.runs.all().any(|run| run.is_locked(Lock::Time))

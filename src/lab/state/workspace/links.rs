@@ -60,8 +60,8 @@ impl Workspace {
             Route::Run(code) | Route::Embed(code, _) => self.open_link(code, run_id.is_some()),
             Route::Compare(a, b, _) => self.open_pair([a, b], is_restored),
             // The map is hidden, or a guided scene takes it over.
-            Route::Evidence | Route::History | Route::Chapter { .. } => self.clock.playing = false,
-            Route::Assignment(..) if route.is_task_page() => self.clock.playing = false,
+            Route::Evidence | Route::History | Route::Chapter { .. } => self.pause_for_host(),
+            Route::Assignment(..) if route.is_task_page() => self.pause_for_host(),
             Route::Lab
             | Route::Assignment(..)
             | Route::Present(..)

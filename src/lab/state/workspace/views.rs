@@ -39,7 +39,7 @@ impl Workspace {
             // They could give away an assignment's solution.
             Kind::Trend | Kind::Year => allowed.designs && page.assignment().is_none(),
             Kind::Watch => allowed.values,
-            Kind::Steps => allowed.results,
+            Kind::Steps => allowed.results && page.has_map(),
             Kind::Request => {
                 allowed.results && allowed.panels && !page.hosting.slide.is_some_and(|slide| slide.hides_map)
             }
@@ -125,6 +125,11 @@ impl Workspace {
         // Steps play only to replay themselves.
         self.views.resumes |= self.clock.playing && !self.front().traits().has_steps;
         self.clock.pause();
+    }
+
+    /// Pauses the run, and keeps it paused even if a view that had paused it can no longer be shown.
+    pub(crate) fn pause_for_host(&mut self) {
+        (self.clock.playing, self.views.resumes) = (false, false);
     }
 
     /// Applies the rules that depend on the host, the runs and the panel, any of which may have changed.

@@ -24,7 +24,7 @@ use crate::results::status::result::Headline;
 use crate::state::page::suffix;
 use crate::state::run::Run;
 use crate::state::run::side::Side;
-use crate::state::views::Pinned;
+use crate::state::views::{Kind, Pinned};
 use crate::state::worker::tried::{Job, Requester, Tried};
 use crate::state::workspace::trials::{WORKERS_FOR_A_TABLE, link_of};
 use crate::state::workspace::{Event, Workspace};
@@ -93,7 +93,9 @@ pub(crate) fn start(_: &Workspace) -> Box<dyn Work> {
 }
 
 impl Work for Trend {
-    fn react(&mut self, _: &mut Workspace, event: &Event) {
+    fn react(&mut self, workspace: &mut Workspace, event: &Event) {
+        // While it is covered, the playhead may move into another period.
+        self.series.take_if(|_| workspace.top() != Kind::Trend);
         if let Event::TrialsFailed(Requester::Trend) | Event::TrialsRetried(Requester::Trend) = event {
             self.series
                 .iter_mut()

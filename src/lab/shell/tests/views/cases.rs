@@ -3,6 +3,7 @@
 use netsplit_sim::history::Call;
 
 use super::*;
+use crate::compare::pin::switch_to;
 use crate::compare::side_by_side;
 use crate::design::load::{self, capacity};
 use crate::design::setup::headline::Phrase;
@@ -10,6 +11,7 @@ use crate::explain::watch;
 use crate::results::reset::reset;
 use crate::results::status::note_applies;
 use crate::shell::Escape;
+use crate::state::on_demand::before_download;
 use crate::state::page::panels::Panel;
 use crate::state::run::selection::Selected;
 use crate::teach::present::list;
@@ -216,4 +218,65 @@ fn a_covered_table_survives_a_repair_and_a_bookmark_but_no_other_fault() {
     assert!(lab.act(Action::HealAll) && lab.workspace.views.has(Kind::Table));
     play_on(&mut lab, 100);
     assert!(lab.act(Action::Crash(NodeId(1))) && !lab.workspace.views.has(Kind::Table));
+}
+
+#[test]
+fn a_run_that_a_year_has_paused_stays_paused_for_a_question_and_behind_another_page() {
+    let actions: [fn(&mut Lab); 2] =
+        [|lab| lab.teach.present.start(&mut lab.workspace), |lab| lab.open_address("#/history", None)];
+    for action in actions {
+        let mut lab = first_screen(3_000);
+        lab.toggle_play();
+        lab.apply(|lab| year::open(&mut lab.workspace));
+        lab.tick(0.0, &mut || true);
+        lab.apply(action);
+        assert!(lab.workspace.top() == Kind::Meters && !lab.clock().playing);
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_covered_table_and_trend_follow_the_playhead() {
+    let mut lab = with_table();
+    open(&mut lab, Kind::Trend);
+    lab.act(Action::HealAll);
+    play_on(&mut lab, 1_000);
+    let mut guest = page(&hash(&lab));
+    for lab in [&mut lab, &mut guest] {
+        idle(lab, |lab| switch_to(&mut lab.workspace, Kind::Table));
+    }
+    assert!(lab.table().is_some() && lab.table() == guest.table());
+
+    open(&mut lab, Kind::Trend);
+    idle(&mut lab, |lab| switch_to(&mut lab.workspace, Kind::Meters));
+    idle(&mut lab, |lab| lab.workspace.seek(Side::A, Time(1_000_000_000)));
+    idle(&mut lab, |lab| lab.move_pin("1"));
+    idle(&mut lab, |lab| switch_to(&mut lab.workspace, Kind::Trend));
+    assert_link_reopens(&mut lab, "the trend");
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_year_compares_the_kept_run_with_the_one_that_it_replaces() {
+    let mut lab = first_screen(3_000);
+    open(&mut lab, Kind::Year);
+    idle(&mut lab, |lab| lab.with_work(Year::accept));
+    lab.start_comparison();
+    lab.switch_mode(Side::B, "synchronous");
+    idle(&mut lab, |lab| lab.workspace.end_comparison(Side::B));
+    assert_eq!(
+        lab.year().table(&lab.workspace).unwrap().designs.map(|[name, _]| name),
+        ["Leaderless", "Synchronous"]
+    );
+}
+
+#[test]
+fn steps_close_when_the_run_plays_even_before_their_download() {
+    let mut lab = with_incident();
+    before_download(|| {
+        lab.apply(|lab| lab.workspace.open_steps(Side::A, None, Start::First));
+        assert!(lab.workspace.front() == Kind::Steps && lab.steps().is_none());
+        play(&mut lab, 20);
+    });
+    assert_eq!(lab.workspace.front(), Kind::Meters);
 }

@@ -46,7 +46,7 @@ impl Present {
     fn switch_on(&mut self, workspace: &mut Workspace, audience: Audience) {
         workspace.clear_screen();
         workspace.page.hosting.slide = Some(SlideMode::default());
-        workspace.clock.playing = false;
+        workspace.pause_for_host();
         workspace.page.panel = None;
         self.set_preparing(false);
         (self.on, self.blank, self.audience) = (true, false, audience);
