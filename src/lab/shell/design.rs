@@ -38,7 +38,7 @@ impl Lab {
         }
         self.workspace.return_playhead();
         let (end, mut is_switch) = (self.results.replay.end(&self.workspace), false);
-        let has_table = self.change_design(source, true, &mut |lab| {
+        let opens_table = self.change_design(source, true, &mut |lab| {
             if source == Source::Phrase(Phrase::Replication) {
                 headline::nodes::grow_for_replication(&mut lab.workspace, side);
             }
@@ -50,7 +50,7 @@ impl Lab {
         let may_replay =
             !self.is_comparing() && !run.is_locked(Lock::Time) && self.workspace.shows_results(side);
         let first = run.session.scenario().script.first().map(|step| step.at).filter(|at| *at < end.until);
-        if let Some(first) = first.filter(|_| is_switch && !has_table && may_replay) {
+        if let Some(first) = first.filter(|_| is_switch && !opens_table && may_replay) {
             self.deliver_events();
             self.results.replay.play_incident(&mut self.workspace, first, end);
         }

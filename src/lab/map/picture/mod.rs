@@ -234,11 +234,11 @@ impl Map<'_> {
         let is_plain =
             self.hides_results() || !self.has_details() || self.shows_requests() || self.state.is_still;
         // Its time would be a third number beside the two of the table.
-        let has_table = self.workspace.compares_designs() && !self.state.is_dragging();
+        let has_figures = self.workspace.compares_designs() && !self.state.is_dragging();
         links::links(
             *self,
             self.workspace.page.hosting.scene().is_some_and(|scene| scene.shows_limit)
-                || !is_plain && !has_table && !self.has_problem(),
+                || !is_plain && !has_figures && !self.has_problem(),
         )
     }
 }

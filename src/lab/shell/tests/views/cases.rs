@@ -252,7 +252,9 @@ fn a_covered_table_and_trend_follow_the_playhead() {
     idle(&mut lab, |lab| lab.workspace.seek(Side::A, Time(1_000_000_000)));
     idle(&mut lab, |lab| lab.move_pin("1"));
     idle(&mut lab, |lab| switch_to(&mut lab.workspace, Kind::Trend));
-    assert_link_reopens(&mut lab, "the trend");
+    let mut guest = page(&hash(&lab));
+    idle(&mut guest, |_| {});
+    assert!(lab.trend().is_some() && lab.trend() == guest.trend());
 }
 
 #[test]
