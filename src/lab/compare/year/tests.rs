@@ -107,6 +107,7 @@ fn a_card_plays_on_the_map_and_leaves_the_run_alone() {
     lab.apply(|lab| lab.workspace.choose_preview(Some(2)));
     (0..5).for_each(|_| _ = lab.tick(100.0, &mut || true));
     assert_eq!((down(&lab), lab.preview_progress()), (2, Some(1.0)));
+    let address = address.map(|address| address + "&preview=2");
     assert_eq!((lab.workspace.address(), lab.run(Side::A).session.changes().revision()), (address, revision));
     lab.apply(|lab| close(&mut lab.workspace));
     lab.tick(0.0, &mut || true);

@@ -34,6 +34,10 @@ pub(crate) const PLOTS: &str = "plots";
 pub(crate) const OVER: &str = "over";
 /// Whether the column shows its trend, the meters or the table.
 pub(crate) const COLUMN: &str = "column";
+pub(crate) const TREND_COLUMN: &str = "trend";
+pub(crate) const METERS_COLUMN: &str = "meters";
+/// The table of two designs, or the meters until there is one.
+pub(crate) const TABLE_COLUMN: &str = "table";
 /// The year is open, and each node is up this percentage of the time.
 pub(crate) const YEAR: &str = "year";
 /// The code of the design that the year compares the run with. Without it, that is one node.

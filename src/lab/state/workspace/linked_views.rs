@@ -14,12 +14,6 @@ use crate::state::run::causes::Subject;
 use crate::state::run::side::Side;
 use crate::state::views::{Choice, Designs, Kind, Pinned, Stack, Start, Steps, UPTIMES, View, YearChoice};
 
-// The values of [`suffix::COLUMN`].
-const TREND: &str = "trend";
-const METERS: &str = "meters";
-/// The table of two designs, or the meters until there is one.
-const TABLE: &str = "table";
-
 impl Designs {
     /// The link of the previous design. `None` if it is too long for one.
     pub(crate) fn link(&self) -> Option<&str> {
@@ -71,9 +65,9 @@ impl Workspace {
         let Some(pin) = self.views.pin().filter(|_| self.suits_runs(Kind::Trend)) else { return };
         match top {
             Some(Kind::Trend) if link.get(suffix::BEFORE).is_none() => {}
-            Some(Kind::Trend) => link.add(suffix::COLUMN, &TREND),
-            Some(Kind::Meters) => link.add(suffix::COLUMN, &METERS),
-            _ => link.add(suffix::COLUMN, &TABLE),
+            Some(Kind::Trend) => link.add(suffix::COLUMN, &suffix::TREND_COLUMN),
+            Some(Kind::Meters) => link.add(suffix::COLUMN, &suffix::METERS_COLUMN),
+            _ => link.add(suffix::COLUMN, &suffix::TABLE_COLUMN),
         }
         link.add(suffix::PIN, &pin.name);
         pin.options.0.split_terminator('&').for_each(|part| link.add_flag(part));
@@ -87,9 +81,9 @@ impl Workspace {
         let pin = link.get(suffix::PIN).map(|name| Pinned { name: name.to_owned(), options, first: None });
         views.extend(match link.get(suffix::COLUMN) {
             _ if pin.is_none() => None,
-            Some(TREND) => Some(View::Trend),
-            Some(METERS) => Some(View::Meters),
-            Some(TABLE) => None,
+            Some(suffix::TREND_COLUMN) => Some(View::Trend),
+            Some(suffix::METERS_COLUMN) => Some(View::Meters),
+            Some(suffix::TABLE_COLUMN) => None,
             _ => link.get(suffix::BEFORE).is_none().then_some(View::Trend),
         });
         views.extend(link.get(suffix::YEAR).map(|value| {

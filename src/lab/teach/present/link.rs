@@ -13,7 +13,9 @@ use crate::compare::trade::headings;
 use crate::state::downloads::Needs;
 use crate::state::page::host::SlideMode;
 use crate::state::page::panels::Panel;
-use crate::state::page::suffix::{BEFORE, FULL, KEY, LAST_STEP, PERIOD, REQUEST, STEP, Suffix, TAB, WHY};
+use crate::state::page::suffix::{
+    BEFORE, COLUMN, FULL, KEY, LAST_STEP, PERIOD, PIN, REQUEST, STEP, Suffix, TAB, TABLE_COLUMN, WHY,
+};
 use crate::state::run::side::Side;
 use crate::state::views;
 use crate::state::workspace::Workspace;
@@ -33,6 +35,15 @@ pub(super) fn read(suffix: &str) -> String {
 
 pub(super) fn of(slide: &Slide) -> Suffix {
     Suffix(slide.suffix.clone())
+}
+
+/// The view with which a slide opens. A pinned slider's trend would cover the table that comes at its last stop.
+pub(super) fn before_outcome(view: &Suffix) -> Suffix {
+    let mut opening = view.without(&EXPLANATIONS);
+    if view.get(BEFORE).is_some() && view.get(PIN).is_some() && view.get(COLUMN).is_none() {
+        opening.add(COLUMN, &TABLE_COLUMN);
+    }
+    opening
 }
 
 pub(super) fn has_explanation(view: &Suffix) -> bool {
@@ -90,7 +101,6 @@ impl Present {
     /// The link's view, without a request that hasn't been sent by the playhead. The table waits for the last stop.
     pub(super) fn view_at_playhead(&self, workspace: &Workspace) -> Suffix {
         let request = followed(&self.showing.link, &workspace.runs[Side::A].session);
-
         let view = self.showing.link.without(if request.is_some() { &[] } else { &[REQUEST] });
         view.without(if self.is_at_last_stop() { &[] } else { &[BEFORE, PERIOD] })
     }

@@ -34,7 +34,7 @@ impl Present {
         let Some(timing) = Timing::of(&slide.code) else { return };
         if !is_open(workspace, &timing) {
             open_in_lab(workspace, guided, slide);
-            self.pending_view = Some(link::of(slide).without(&link::EXPLANATIONS));
+            self.pending_view = Some(link::before_outcome(&link::of(slide)));
         }
         workspace.skip_verification();
         workspace.seek(Side::A, at);

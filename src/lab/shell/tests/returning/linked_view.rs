@@ -43,10 +43,10 @@ fn a_link_opens_the_tab_the_selection_and_the_meters_of_its_sender() {
     ring::show(&mut sender.workspace, Side::A, true);
     sender.results.meters.show_by_client(true);
     let hash = share(&mut sender);
-    let view = "node=2&key=3&selected-shard=5&show=ring&meters=client";
-    assert_eq!(suffix(&hash), format!("raft&sharding&tab=metrics&{view}"));
+    let view = "node=2&selected-shard=5&show=ring&meters=client";
+    assert_eq!(suffix(&hash), format!("raft&sharding&key=3&tab=metrics&{view}"));
     let snippet = sender.snippet(Side::A).expect("the card is open").replace("&amp;", "&");
-    assert!(snippet.contains(&format!("?raft&sharding&{view}\"")), "{snippet}");
+    assert!(snippet.contains(&format!("?raft&sharding&key=3&{view}\"")), "{snippet}");
 
     let mut lab = open(&hash);
     assert!(lab.page().is_open(Panel::METRICS) && lab.run(Side::A).shows_ring());

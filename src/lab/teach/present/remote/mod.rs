@@ -137,7 +137,7 @@ impl Present {
     }
 
     fn begin_showing(&mut self, workspace: &mut Workspace, view: Suffix) {
-        self.pending_view = Some(view.without(&link::EXPLANATIONS));
+        self.pending_view = Some(link::before_outcome(&view));
         let (begins, scenario) = (
             workspace.runs[Side::A].session.seek_target(),
             workspace.runs[Side::A].session.scenario().clone(),
