@@ -349,7 +349,10 @@ fn a_crowd_is_drawn_without_words() {
         lab.workspace.page.panel = Some(tab.panel);
         let mut workers = TestWorkers::default();
         workers.take(lab.tick(20.0, &mut || true));
-        workers.all(&mut lab);
+        // Playing every mode on this many nodes takes minutes, and the table's size doesn't depend on the nodes.
+        if tab.panel != Panel::ALL_MODES {
+            workers.all(&mut lab);
+        }
         let html;
         (lab, html) = picture(lab, tab.panel.0);
         assert!((1..1_000_000).contains(&html.len()), "{} takes {} bytes", tab.title, html.len());

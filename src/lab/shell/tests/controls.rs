@@ -12,7 +12,10 @@ use crate::state::page::outbox::Tone;
 #[ignore = "slow"]
 fn every_control_of_the_lab_can_be_entered_at_the_start_and_later() {
     for later in [false, true] {
-        for example in 0..crate::state::examples::ALL.len() {
+        // CI takes every fourth example, and other ones for a later start.
+        let (first, step) =
+            if netsplit_test_seeds::runs_all_seeds() { (0, 1) } else { (2 * usize::from(later), 4) };
+        for example in (first..crate::state::examples::ALL.len()).step_by(step) {
             let mut lab = lab();
             lab.open_example(example);
             if later {

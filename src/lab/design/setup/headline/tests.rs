@@ -51,7 +51,7 @@ fn five_nodes(protocol: &str, counts: &[(&str, u64)]) -> Scenario {
 #[test]
 #[ignore = "slow"]
 fn every_entry_of_every_example_leads_to_its_phrase() {
-    for example in ALL {
+    for example in ALL.iter().step_by(if netsplit_test_seeds::runs_all_seeds() { 1 } else { 4 }) {
         let start = begun(example.id, 100);
         for word in headline::parts(start.run(Side::A), start.page()).iter().filter_map(|part| part.word) {
             let choices = headline::choices(start.run(Side::A), word);

@@ -142,6 +142,11 @@ fn trial(mode: &ReplicationMode, seed: u64) -> usize {
 #[test]
 #[ignore = "slow"]
 fn the_map_shows_the_real_values_of_every_protocol() {
-    let stale: usize = MODES.iter().flat_map(|mode| (0..4).map(move |seed| trial(mode, seed))).sum();
-    assert!(stale > 20, "only {stale} stale reads were checked");
+    // Each seed is another variant. In CI, the modes take turns at them.
+    let count = if netsplit_test_seeds::runs_all_seeds() { 4 } else { 1 };
+    let trials = (0..)
+        .zip(MODES.iter())
+        .flat_map(|(turn, mode)| (turn..turn + count).map(move |seed| (mode, seed % 4)));
+    let stale: usize = trials.map(|(mode, seed)| trial(mode, seed)).sum();
+    assert!(stale as u64 > 5 * count, "only {stale} stale reads were checked");
 }
