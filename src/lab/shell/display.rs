@@ -103,7 +103,9 @@ impl Lab {
         match explanation {
             Some(kind) => _ = self.works.of(kind).inspect(|work| work.draw(side, map, picture)),
             None => {
-                _ = self.teaching_tools.inspect(|tools| (tools.draw_tally)(&self.explain.story, map, picture))
+                _ = self
+                    .teaching_tools
+                    .inspect(|tools| (tools.draw_tally)(&self.explain.story, map, picture));
             }
         }
         if let Some(tools) = self.goal_marks() {

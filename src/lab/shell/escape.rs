@@ -63,7 +63,7 @@ impl Lab {
             Escape::Explanation => workspace.close_explanation(),
             Escape::Preview => workspace.choose_preview(None),
             Escape::Selection => {
-                workspace.runs.sides().iter().for_each(|side| self.maps[*side].clear_selection(workspace))
+                workspace.runs.sides().iter().for_each(|side| self.maps[*side].clear_selection(workspace));
             }
         }
     }

@@ -102,7 +102,7 @@ impl Pin {
         match (setting::find(run, &pin.name).map(|control| control.field), pin.first) {
             (Some(Field::Number { .. }), Some(_)) => {}
             (Some(Field::Number { value, .. }), None) => {
-                workspace.views.set_pin(Pinned { first: Some(value), ..pin.clone() })
+                workspace.views.set_pin(Pinned { first: Some(value), ..pin.clone() });
             }
             (_, Some(_)) => workspace.unpin(),
             (_, None) => {

@@ -170,7 +170,7 @@ impl Year {
             (None, _) => self.begin(workspace, source, Vec::new()),
             (Some(columns), true) => self.begin(workspace, source, columns.designs.into()),
             (Some(columns), false) if columns.source != Some(source) => {
-                self.follow_edit(workspace, columns, source)
+                self.follow_edit(workspace, columns, source);
             }
             (same, false) => self.columns = same,
         }

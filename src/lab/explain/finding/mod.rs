@@ -144,7 +144,7 @@ impl Finding {
         self.steps.iter().position(|one| one.covers(step))
     }
 
-    /// See [`Start::Near`](crate::explain::stepper::Start::Near).
+    /// See [`Start::Near`](crate::state::views::Start::Near).
     pub(super) fn nearest(&self, moment: Time, number: usize) -> usize {
         let distance = |step: &&Step| (step.at.0.abs_diff(moment.0), number.abs_diff(step.number));
         self.steps.iter().min_by_key(distance).map_or(0, |step| step.number - 1)

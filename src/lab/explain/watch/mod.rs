@@ -114,7 +114,7 @@ impl Work for Watch {
             Event::Skipped => self.skip(),
             // The new step changes the run from there on.
             Event::Acted(_) => {
-                _ = self.tape.take_if(|tape| tape.is_after(workspace.runs[Side::A].session.now()))
+                _ = self.tape.take_if(|tape| tape.is_after(workspace.runs[Side::A].session.now()));
             }
             _ => {}
         }

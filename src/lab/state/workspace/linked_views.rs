@@ -114,11 +114,11 @@ impl Workspace {
         match link.step() {
             // Another version may have numbered the steps differently, but the link's moment is that of its step.
             Some((number, Some(end))) => {
-                self.open_linked_steps(link, Start::Near(self.playhead(), number), end)
+                self.open_linked_steps(link, Start::Near(self.playhead(), number), end);
             }
             Some((number, None)) => self.open_linked_steps(link, Start::Step(number), Time::ZERO),
             None if self.linked_subject(link).is_some() => {
-                self.open_linked_steps(link, Start::Here, Time::ZERO)
+                self.open_linked_steps(link, Start::Here, Time::ZERO);
             }
             None => {}
         }

@@ -112,7 +112,7 @@ fn a_stale_read_has_steps_without_a_fault() {
     let mut points = lab.run_mut(Side::A).session.metrics().points().iter();
     let read = points.rfind(|read| read.versions_behind > Some(0)).expect("a stale read").op;
     does(&mut lab, |lab| {
-        crate::explain::stepper::open(&mut lab.workspace, Side::A, Subject::StaleRead(read))
+        crate::explain::stepper::open(&mut lab.workspace, Side::A, Subject::StaleRead(read));
     });
     let steps = listed(&lab);
     assert!(

@@ -115,9 +115,9 @@ fn trial(mode: &ReplicationMode, seed: u64) -> usize {
     let (before, trace) = (past(&lab), lab.run(Side::A).session.cluster().trace().clone());
     lab.apply(|lab| {
         if seed % 4 == 2 {
-            lab.workspace.watch(Key(1))
+            lab.workspace.watch(Key(1));
         } else {
-            crate::explain::watch::open(&mut lab.workspace)
+            crate::explain::watch::open(&mut lab.workspace);
         }
     });
     assert_eq!(past(&lab), before);

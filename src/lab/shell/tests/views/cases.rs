@@ -51,7 +51,8 @@ fn the_table_returns_after_a_year_a_watched_key_and_two_runs() {
 #[test]
 #[ignore = "slow"]
 fn a_followed_request_hides_nothing_that_is_opened_next() {
-    let actions: [(fn(&mut Lab), Kind); 3] = [
+    type Gesture = fn(&mut Lab);
+    let actions: [(Gesture, Kind); 3] = [
         (|lab| lab.choose_entry(Side::A, Phrase::Replication, "raft"), Kind::Table),
         (|lab| year::open(&mut lab.workspace), Kind::Year),
         (pin, Kind::Trend),
@@ -80,12 +81,9 @@ fn undoing_a_reset_brings_back_the_view_and_two_runs_keep_the_pin() {
         |lab| reset(&mut lab.workspace),
         |lab| lab.workspace.undo(),
         |lab| {
-            (
-                side_by_side::start(&mut lab.workspace),
-                lab.deliver_events(),
-                lab.workspace.end_comparison(Side::A),
-            )
-                .0
+            side_by_side::start(&mut lab.workspace);
+            lab.deliver_events();
+            lab.workspace.end_comparison(Side::A);
         },
     ];
     for action in actions {

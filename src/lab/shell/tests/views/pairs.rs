@@ -55,7 +55,7 @@ fn assign(lab: &mut Lab, hash: &str) {
 fn open_scene(lab: &mut Lab, is_its: fn(&netsplit_content::Scene) -> bool) {
     if lab.teach.guided.scenes().is_empty() {
         lab.apply(|lab| {
-            lab.teach.guided.receive_scenes(&mut lab.workspace, Some(&packed_scenes(Stage::Cluster)))
+            lab.teach.guided.receive_scenes(&mut lab.workspace, Some(&packed_scenes(Stage::Cluster)));
         });
     }
     let slug = lab.teach.guided.scenes().iter().find(|scene| is_its(scene)).unwrap().slug.clone();
@@ -69,7 +69,10 @@ const HOSTS: [Host; 11] = [
     Host { name: "lab", open: go, allowed: &Kind::ALL, link: IN_LAB },
     Host {
         name: "lab, two runs",
-        open: |lab, hash| (go(lab, hash), compare(lab)).0,
+        open: |lab, hash| {
+            go(lab, hash);
+            compare(lab);
+        },
         allowed: OF_TWO_RUNS,
         link: IN_LAB,
     },
@@ -82,15 +85,18 @@ const HOSTS: [Host; 11] = [
     Host { name: "slide", open: present, allowed: &Kind::ALL, link: IN_LAB },
     Host {
         name: "slide, two runs",
-        open: |lab, hash| (present(lab, hash), compare(lab)).0,
+        open: |lab, hash| {
+            present(lab, hash);
+            compare(lab);
+        },
         allowed: OF_TWO_RUNS,
         link: IN_LAB,
     },
     Host {
         name: "slide before its reveal",
         open: |lab, hash| {
-            (go(lab, &format!("{hash}?key=1")), idle(lab, |lab| lab.teach.present.start(&mut lab.workspace)))
-                .0
+            go(lab, &format!("{hash}?key=1"));
+            idle(lab, |lab| lab.teach.present.start(&mut lab.workspace));
         },
         allowed: &[Kind::Meters, Kind::Watch],
         link: |_| None,
@@ -103,7 +109,10 @@ const HOSTS: [Host; 11] = [
     },
     Host {
         name: "assignment, two runs",
-        open: |lab, hash| (assign(lab, hash), compare(lab)).0,
+        open: |lab, hash| {
+            assign(lab, hash);
+            compare(lab);
+        },
         allowed: OF_TWO_RUNS,
         link: IN_LAB,
     },
