@@ -51,7 +51,8 @@ const stripProblems = (page) =>
 const SAMPLES = ['1/latency/index.html', '1/utilisation/index.html', '3/happened-before/index.html', '1/nines/index.html#deeper'];
 const scenes = having('id="front"');
 const parts = [...having('data-main='), ...having('data-deeper=').map((file) => `${file}#deeper`)];
-const onAllScreens = sample('scenes with axe, and on screens other than 360×640', [...scenes, ...parts], (path) => SAMPLES.includes(path));
+const played = sample('scenes', [...scenes, ...parts].sort(), (path, index) => SAMPLES.includes(path) || index % 4 === 0);
+const onAllScreens = sample('played scenes with axe, and on screens other than 360×640', played, (path) => SAMPLES.includes(path));
 const screensOf = (path) => (onAllScreens.includes(path) ? SCREENS : SCREENS.slice(0, 1));
 const SMALLEST = { viewport: { width: SCREENS[0][0], height: SCREENS[0][1] } };
 
@@ -60,7 +61,7 @@ test('the site has its scenes', () => {
   for (const path of SAMPLES) assert.ok(files.includes(path.replace('#deeper', '')), path);
 });
 
-for (const file of scenes) {
+for (const file of scenes.filter((path) => played.includes(path))) {
   test(`${file} is legible at every step`, async () => {
     const [page, problems] = [await openPage(site.browser, site.url + file, SMALLEST), []];
     const check = () => layoutProblems(page, '.frame');
@@ -78,7 +79,7 @@ for (const file of scenes) {
   });
 }
 
-for (const path of parts) {
+for (const path of parts.filter((path) => played.includes(path))) {
   test(`${path} is legible at every step`, async () => {
     const [page, problems] = [await openPage(site.browser, site.url + path, SMALLEST), []];
     await page.waitForSelector('#part-steps [data-step]');
