@@ -33,7 +33,7 @@ fn column(handle: &Handle) -> Html {
 fn perform(lab: &mut Lab, _: Side, action: Action) {
     match action {
         Action::GoTo(index) => {
-            lab.with_work(|stepper: &mut Stepper, workspace| stepper.go_to(workspace, index))
+            lab.with_work(|stepper: &mut Stepper, workspace| stepper.go_to(workspace, index));
         }
         Action::Turn { is_forward } => _ = lab.works.turn(&mut lab.workspace, is_forward),
         Action::Replay => lab.with_work(Stepper::replay),

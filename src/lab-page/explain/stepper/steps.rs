@@ -54,7 +54,7 @@ pub(super) struct Props {
 pub(super) fn Steps(props: &Props) -> Html {
     let list = use_node_ref();
     use_effect_with((list.clone(), props.current.as_ref().map(|(_, index)| *index)), |(list, _)| {
-        _ = show_current(list)
+        _ = show_current(list);
     });
     let content = props
         .current

@@ -78,7 +78,7 @@ fn above_map(handle: &Handle) -> Html {
     let ondone = lab.page().has_tools().then(|| handle.press(|lab, _| watch::close(&mut lab.workspace)));
     html! {
         <WatchBar {keys} watched={workspace.watched()} {sets} {onchoose} {ondone}>
-            { membership::can_add(&lab).then(|| membership::button(handle)).unwrap_or_default() }
+            if membership::can_add(&lab) { { membership::button(handle) } }
         </WatchBar>
     }
 }
