@@ -28,8 +28,10 @@ NODE_TEST := node --test --test-concurrency=2 --test-force-exit --test-timeout=1
 RELEASE_TESTS := $(wildcard tests/browser/release/*.test.mjs)
 BROWSER_TESTS := $(filter-out $(RELEASE_TESTS),$(wildcard tests/browser/*/*.test.mjs))
 # The probe is one more optimised program to compile. Without it, CI compares runs in WebAssembly (release/hashes.test.mjs), but checks
-# the model of quorums only natively.
-FILES_LEFT_OUT := $(if $(IS_CI_SUITE),tests/browser/site/probe.test.mjs)
+# the model of quorums only natively. The other files test the tools and environments that a change of the lab or the course rarely
+# affects, and CI has no time for them.
+RARELY_AFFECTED := site/probe site/older site/translation release/redeploy panels/real-systems tools/make tools/trunk
+FILES_LEFT_OUT := $(if $(IS_CI_SUITE),$(RARELY_AFFECTED:%=tests/browser/%.test.mjs))
 SUITE_FILES := $(filter-out $(FILES_LEFT_OUT),$(BROWSER_TESTS) $(RELEASE_TESTS))
 SAMPLES_LOG := target/left-out.log
 # The files that declare a `journey` or a `test`: see tests/browser/support/tiers.mjs.
