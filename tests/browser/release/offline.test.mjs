@@ -36,8 +36,10 @@ async function host(t, folder = deployed, answers) {
   return server;
 }
 
+// Saving over a thousand files can take a minute on a busy machine, so this waits until the attempt ends, either way.
 async function save(page, outcome = 'now opens in this browser') {
   await page.click('#keep');
+  await page.locator('#remove').waitFor({ timeout: 0 });
   await says(page, outcome);
 }
 
