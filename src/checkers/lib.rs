@@ -39,7 +39,7 @@ use models::{
     bounded_staleness, by_clock, causal, converges, no_lost_writes, pram, read_atomic, sequential,
     session_guarantees,
 };
-pub use verdict::{Unknown, Verdict, VerdictKind, Witness};
+pub use verdict::{Doubt, Unknown, Verdict, VerdictKind, Witness};
 
 #[derive(Clone, Copy, Debug)]
 pub struct Input<'a> {

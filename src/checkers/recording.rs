@@ -36,7 +36,7 @@ use crate::models::converges;
 use crate::models::no_lost_writes;
 use crate::models::read_atomic;
 use crate::models::{causal, sequential};
-use crate::verdict::Unknown;
+use crate::verdict::{Doubt, Unknown};
 use crate::{ALL, Bounds, Checker, DEFAULT_BUDGET, Input, Verdict, models, texts};
 
 /// A history from a file. Its methods also account for the file's evidence that [`Observations`] can't express.
@@ -127,11 +127,11 @@ impl Recording {
 
     /// A checker doesn't know the options for reading a file, so this adds the one that could decide its result.
     fn with_option(&self, unknown: &Unknown) -> Option<String> {
-        if unknown.reason == texts::files::NEEDS_TIMES {
-            return self.guesses.ignored_times.clone();
+        match unknown.doubt {
+            Doubt::NoTimes => self.guesses.ignored_times.clone(),
+            Doubt::OutOfSteps => Some(texts::files::with_more_budget(&unknown.reason)),
+            Doubt::Ties | Doubt::Input => None,
         }
-        let has_given_up = unknown.spent > 0 || unknown.reason == texts::TOO_LONG;
-        has_given_up.then(|| texts::files::with_more_budget(&unknown.reason))
     }
 
     /// What a result for bounded staleness assumes about the times.
@@ -186,7 +186,8 @@ fn needs_times(checker: &Checker) -> bool {
 }
 
 fn lacks_times(checker: &Checker, observations: &Observations) -> Option<Verdict> {
-    (observations.untimed && needs_times(checker)).then(|| Verdict::unknown(texts::files::NEEDS_TIMES))
+    (observations.untimed && needs_times(checker))
+        .then(|| Verdict::in_doubt(Doubt::NoTimes, texts::files::NEEDS_TIMES))
 }
 
 /// The default budget of steps for each checker. It grows with the length of the history.

@@ -32,8 +32,22 @@ pub struct Witness {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unknown {
     pub spent: u64,
+    pub doubt: Doubt,
     /// A sentence that tells the user why the checker couldn't decide.
     pub reason: String,
+}
+
+/// The kind of reason for an unknown result, which tells a caller what could settle it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Doubt {
+    /// The search has used up its budget of steps.
+    OutOfSteps,
+    /// The history doesn't say when its operations started and ended.
+    NoTimes,
+    /// The result depends on the order of operations that have the same time.
+    Ties,
+    /// The input lacks something else that the check needs, or can be read in several ways.
+    Input,
 }
 
 /// A [`Verdict`] without its evidence.
@@ -78,8 +92,16 @@ impl Verdict {
     }
 
     /// An unknown result that took no steps, because the check doesn't apply to this input.
-    pub(crate) fn unknown(reason: impl Into<String>) -> Self {
-        Self::Unknown(Unknown { spent: 0, reason: reason.into() })
+    pub fn unknown(reason: impl Into<String>) -> Self {
+        Self::in_doubt(Doubt::Input, reason)
+    }
+
+    pub(crate) fn in_doubt(doubt: Doubt, reason: impl Into<String>) -> Self {
+        Self::Unknown(Unknown { spent: 0, doubt, reason: reason.into() })
+    }
+
+    pub(crate) fn out_of_steps(spent: u64, reason: String) -> Self {
+        Self::Unknown(Unknown { spent, doubt: Doubt::OutOfSteps, reason })
     }
 }
 

@@ -4,6 +4,7 @@ pub use netsplit_sim::durable::Kept;
 pub use netsplit_sim::frame::{Inspection, ReplicaView};
 pub use netsplit_sim::history::{Call, CallKind};
 pub use netsplit_sim::ids::{Key, NodeId, OpId, Value, Version};
+pub use netsplit_sim::observe::basis::{Basis, Contact, Silence};
 pub use netsplit_sim::observe::lost_writes::Written;
 pub use netsplit_sim::observe::succession::{Succession, Successors};
 pub use netsplit_sim::protocol::{

@@ -35,11 +35,12 @@ use crate::client::Client;
 use crate::collections::ordered::OrderedMap;
 use crate::digest::Digest;
 use crate::faults::edit::Edits;
-use crate::history::{HISTORY_LIMIT, History};
+use crate::history::{HISTORY_LIMIT, History, Operation};
 use crate::ids::{ClientId, EndpointKind, EventId, NodeId, OpId};
 use crate::network::Network;
 use crate::node::{Node, Work};
 use crate::observe::activity::{Activity, ActivityKind, Lengths, Service, Step};
+use crate::observe::basis::Basis;
 use crate::observe::lost_writes::{Loss, LossTracker, Missing, Overwrite};
 use crate::observe::milestone::{self, Reached};
 use crate::observe::service::RecordedSurvey;
@@ -69,6 +70,8 @@ pub struct Cluster {
     activity: Activity,
     /// Reasons given for events, in order.
     reasons: Vec<(EventId, &'static str)>,
+    /// In the order of their events.
+    bases: Vec<(EventId, Basis)>,
     ledger: LossTracker,
     milestones: Vec<Reached>,
     milestone_limit: usize,
@@ -179,6 +182,7 @@ pub struct Checkpoint {
     queries: usize,
     activity: Lengths,
     reasons: usize,
+    bases: usize,
     ledger: [usize; 2],
     milestones: usize,
     idle: usize,
@@ -259,6 +263,7 @@ impl Cluster {
             history: History::default(),
             activity: Activity::default(),
             reasons: Vec::new(),
+            bases: Vec::new(),
             ledger: LossTracker::default(),
             milestones: Vec::new(),
             milestone_limit: milestone::limit(setup.nodes.len()),
@@ -401,6 +406,23 @@ impl Cluster {
         self.reasons.iter().copied()
     }
 
+    /// The facts behind an event.
+    pub fn bases(&self, event: EventId) -> impl Iterator<Item = Basis> {
+        self.bases_from(event).iter().take_while(move |(of, _)| *of == event).map(|(_, basis)| *basis)
+    }
+
+    /// The facts behind an event and all later ones, each with its event.
+    pub fn bases_from(&self, event: EventId) -> &[(EventId, Basis)] {
+        &self.bases[self.bases.partition_point(|(of, _)| *of < event)..]
+    }
+
+    /// The client's own earlier request that left a read's value in its cache. `None` unless the cache served the read.
+    pub fn cache_source(&self, read: &Operation) -> Option<&Operation> {
+        let returned = self.trace.get(read.returned_event.index()).filter(|_| read.is_from_cache())?;
+        let EventKind::Returned { op } = self.trace.get(returned.cause.index())?.kind else { return None };
+        self.history.operations.get(op.index())
+    }
+
     /// The actions so far that found nothing to do, by their events: the message was not on its way, the node ran already.
     pub fn idle(&self) -> &[EventId] {
         &self.idle
@@ -477,6 +499,7 @@ impl Cluster {
             queries: self.history.queries.len(),
             activity: self.activity.lengths(),
             reasons: self.reasons.len(),
+            bases: self.bases.len(),
             ledger: self.ledger.lengths(),
             milestones: self.milestones.len(),
             idle: self.idle.len(),
@@ -492,6 +515,7 @@ impl Cluster {
         self.history.truncate(checkpoint.operations, checkpoint.several, checkpoint.queries, end);
         self.activity.truncate(checkpoint.activity);
         self.reasons.truncate(checkpoint.reasons);
+        self.bases.truncate(checkpoint.bases);
         self.ledger.truncate(checkpoint.ledger, checkpoint.operations, end);
         self.milestones.truncate(checkpoint.milestones);
         self.idle.truncate(checkpoint.idle);

@@ -1,6 +1,6 @@
 //! The fault search, its shrinking, and the checks that don't depend on one exercise's content.
 
-use netsplit_checkers::{Checker, Unknown};
+use netsplit_checkers::{Checker, Doubt, Unknown};
 use netsplit_exercises::Cause;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
@@ -85,7 +85,13 @@ static UNDECIDED: Checker = Checker {
     name: "undecided",
     title: "Undecided",
     explanation: "",
-    check: |_, spent| Verdict::Unknown(Unknown { spent, reason: "It ran out of steps".to_owned() }),
+    check: |_, spent| {
+        Verdict::Unknown(Unknown {
+            spent,
+            doubt: Doubt::OutOfSteps,
+            reason: "It ran out of steps".to_owned(),
+        })
+    },
 };
 
 #[test]

@@ -37,7 +37,7 @@ use crate::history::observation::{Call, Observation, Observations, Outcome};
 use crate::linearizability::encoding::{Encoding, feed_return};
 use crate::linearizability::search::{Progress, Search};
 use crate::linearizability::zones::Zones;
-use crate::{Checker, Input, Unknown, Verdict, Witness, texts};
+use crate::{Checker, Input, Verdict, Witness, texts};
 
 pub const CHECKER: Checker = Checker {
     name: "linearizable",
@@ -226,8 +226,7 @@ impl Linearizability {
         let Some(&index) = self.busy.first() else { return Verdict::Holds };
         let key = self.indices.iter().find(|(_, known)| **known == index).map(|(key, _)| *key);
         let key = key.map(|key| observations.key_name(key)).unwrap_or_default();
-        let reason = texts::too_many_overlap(key, self.spent);
-        Verdict::Unknown(Unknown { spent: self.spent, reason })
+        Verdict::out_of_steps(self.spent, texts::too_many_overlap(key, self.spent))
     }
 
     /// A point for every operation that is placed, in the order found, key by key.

@@ -11,7 +11,7 @@ use super::{Checked, Recording, checkers, explain_each, needs_times};
 use crate::history::observation::Observations;
 use crate::history::ties::Numbering;
 use crate::models::sequential;
-use crate::{Checker, Input, Verdict, find, linearizability, texts};
+use crate::{Checker, Doubt, Input, Verdict, find, linearizability, texts};
 
 /// How many of a suspected violation's clients get a numbering that keeps their order.
 const SUSPECTS: usize = 3;
@@ -68,7 +68,7 @@ pub(super) fn confirm(history: &Recording, input: &Input<'_>, budget: u64, resul
             let witness = sequential::why_not_linearizable(seen, ties);
             (result.2, result.1) = (witness.sentence.clone(), Verdict::Broken(witness));
         } else {
-            leave_open(result, texts::files::DEPENDS_ON_TIES.to_owned());
+            leave_open(result, Doubt::Ties, texts::files::DEPENDS_ON_TIES.to_owned());
         }
     }
 }

@@ -4,7 +4,7 @@ use super::{Checked, Recording, checkers, explain_each, own_order};
 use crate::formats::guesses::{Guesses, Question};
 use crate::history::observation::Observations;
 use crate::models::bounded_staleness;
-use crate::{Bounds, Checker, Input, Verdict, linearizability, texts};
+use crate::{Bounds, Checker, Doubt, Input, Verdict, linearizability, texts};
 
 /// Runs `check` on the history as it was read, and on each other reading that could change a result.
 pub(super) fn check_all<'c>(
@@ -23,7 +23,7 @@ pub(super) fn check_all<'c>(
         for result in results.iter_mut().filter(|result| is_decided(result)) {
             let other = others.iter().flatten().find(|other| other.0.name == result.0.name);
             if other.is_none_or(|other| other.1.kind() != result.1.kind()) {
-                leave_open(result, reading.reason.clone());
+                leave_open(result, Doubt::Input, reading.reason.clone());
             }
         }
     }
@@ -58,7 +58,7 @@ fn check_outcomes<'c>(
                 Verdict::Holds => may_refute && !follows,
                 Verdict::Broken(_) => may_excuse,
                 // An option that settles the result is more use than a finer clock.
-                Verdict::Unknown(_) => depends_on_ties(verdict),
+                Verdict::Unknown(unknown) => unknown.doubt == Doubt::Ties,
             }
         };
         if !results.iter().any(is_open) {
@@ -72,7 +72,7 @@ fn check_outcomes<'c>(
         for (result, other) in results.iter_mut().zip(others).filter(|(result, _)| is_open(result)) {
             if result.1.kind() != other.1.kind() {
                 let reasons: Vec<String> = questions.iter().map(|&it| history.guesses.reason(it)).collect();
-                leave_open(result, reasons.join(". "));
+                leave_open(result, Doubt::Input, reasons.join(". "));
             } else if is_lenient && matches!(other.1, Verdict::Broken(_)) {
                 // This witness doesn't rely on the doubtful operations.
                 *result = other;
@@ -80,10 +80,6 @@ fn check_outcomes<'c>(
         }
     }
     results
-}
-
-fn depends_on_ties(verdict: &Verdict) -> bool {
-    verdict.sentence() == texts::files::DEPENDS_ON_TIES
 }
 
 fn is_linearizable(results: &[Checked<'_>]) -> bool {
@@ -123,7 +119,9 @@ fn check_unit(
 ) {
     let staleness = &bounded_staleness::CHECKER;
     let Some(result) = results.iter_mut().find(|result| result.0.name == staleness.name) else { return };
-    if result.1 != Verdict::Holds && !depends_on_ties(&result.1) {
+    if result.1 != Verdict::Holds
+        && !matches!(&result.1, Verdict::Unknown(unknown) if unknown.doubt == Doubt::Ties)
+    {
         return;
     }
     let Some(times) = &history.times else { return };
@@ -141,11 +139,11 @@ fn check_unit(
     if times.shown.is_some() {
         *result = other;
     } else if other.1.kind() != result.1.kind() {
-        leave_open(result, texts::files::DEPENDS_ON_UNIT.to_owned());
+        leave_open(result, Doubt::Input, texts::files::DEPENDS_ON_UNIT.to_owned());
     }
 }
 
-pub(super) fn leave_open((_, verdict, sentence): &mut Checked<'_>, reason: String) {
-    *verdict = Verdict::unknown(&reason);
+pub(super) fn leave_open((_, verdict, sentence): &mut Checked<'_>, doubt: Doubt, reason: String) {
+    *verdict = Verdict::in_doubt(doubt, &reason);
     *sentence = reason;
 }

@@ -321,7 +321,7 @@ fn without_token(entry: &Entry) -> Option<String> {
 
 fn details(mark: &Mark) -> String {
     match (&mark.judged, &mark.tested) {
-        (Err(why), _) => why.clone(),
+        (Err(why), _) => why.to_string(),
         (_, Some(tested)) => match mark.partial_credit() {
             Some((passed, all)) => format!("{} {}", tested.details, texts::partial_credit(passed, all)),
             None => tested.details.clone(),

@@ -65,6 +65,7 @@ impl PrimaryBackup {
         if trusted + 1 < self.majority() {
             self.become_backup(context);
             context.explain(texts::LOST_MAJORITY);
+            context.base_on(Basis::NoMajority);
         }
     }
 }

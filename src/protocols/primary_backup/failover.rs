@@ -88,6 +88,12 @@ impl PrimaryBackup {
         for node in self.others().chain(promoted_reader) {
             if !self.is_read_replica() && self.detector.look(node, now) {
                 context.note(Note::Suspects);
+                let last = self.last_heartbeats.get(node.index()).copied().flatten();
+                context.base_on(Basis::Silence(Silence {
+                    suspect: node,
+                    is_leader: node == self.leader(),
+                    last,
+                }));
             }
         }
         self.step_down_without_majority(context);
@@ -125,6 +131,7 @@ impl PrimaryBackup {
         self.watch(from, self.now(context));
         self.stands[from.index()] = stands;
         self.lost_primary[from.index()] = None;
+        self.last_heartbeats[from.index()] = Some(context.contact());
         if self.detector.heard(from, self.now(context)) {
             context.note(Note::Trusts);
         }
@@ -180,10 +187,8 @@ impl PrimaryBackup {
         if self.settings.has_epochs() {
             if self.has_lost_primary() && preferred == self.me && self.majority_lost_primary() {
                 let heard = self.detector.heard_since(self.leader(), self.following.since);
-                self.become_candidate(
-                    if heard { texts::NEEDS_VOTES } else { texts::NO_HEARTBEAT_YET },
-                    context,
-                );
+                let why = if heard { texts::NEEDS_VOTES } else { texts::NO_HEARTBEAT_YET };
+                self.become_candidate(why, Some(Basis::NextInLine), context);
             }
         } else if preferred == self.me && self.role != Role::Primary {
             self.take_over(context);
@@ -201,7 +206,7 @@ impl PrimaryBackup {
         self.disk.resigned.set(false);
         context.sync();
         match (self.settings.has_epochs(), self.is_automatic()) {
-            (true, _) => self.become_candidate(texts::NEEDS_VOTES, context),
+            (true, _) => self.become_candidate(texts::NEEDS_VOTES, None, context),
             // The lowest-numbered fit node is the primary, so the command only makes this node eligible.
             (false, true) => {
                 self.consider_failover(context);
@@ -254,9 +259,10 @@ impl PrimaryBackup {
     // Election.
 
     /// Becomes a candidate in a new epoch.
-    fn become_candidate(&mut self, why: &'static str, context: &mut Context<'_, Self>) {
+    fn become_candidate(&mut self, why: &'static str, basis: Option<Basis>, context: &mut Context<'_, Self>) {
         context.note(Note::Stands);
         context.explain(why);
+        basis.into_iter().for_each(|basis| context.base_on(basis));
         let number = self.disk.epoch.get().number + 1;
         self.disk.epoch.set(Epoch { number, node: self.me });
         context.sync();

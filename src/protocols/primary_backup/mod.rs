@@ -146,6 +146,8 @@ pub struct PrimaryBackup {
     stands: Vec<bool>,
     /// By node: the epoch whose primary it has lost, if its last heartbeat said so.
     lost_primary: Vec<Option<Epoch>>,
+    /// By node. They are only for reporting.
+    last_heartbeats: Vec<Option<Contact>>,
     heartbeat_timer: Option<TimerId>,
     /// The controller's last decision, if there is a controller.
     membership: Membership,
@@ -293,6 +295,7 @@ impl Protocol for PrimaryBackup {
             session_reads: Vec::new(),
             detector: Detector::new(nodes, settings.detector_rule(), settings.heartbeat, Time::ZERO),
             stands: vec![true; usize::from(nodes)],
+            last_heartbeats: vec![None; usize::from(nodes)],
             lost_primary: vec![None; usize::from(nodes)],
             heartbeat_timer: None,
             membership: Membership::first(nodes),

@@ -75,6 +75,7 @@ impl PrimaryBackup {
         let count = self.stands.len().max(node.index() + 1);
         self.stands.resize(count, true);
         self.lost_primary.resize(count, None);
+        self.last_heartbeats.resize(count, None);
     }
 
     /// The read replicas other than this node.

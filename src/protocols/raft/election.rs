@@ -52,7 +52,10 @@ impl Raft {
         match self.role {
             Role::Candidate => context.note(Note::SplitVote),
             Role::PreCandidate => context.note(Note::PreVoteLost),
-            Role::Follower | Role::Leader => {}
+            Role::Follower => context.base_on(self.last_heard.map_or(Basis::NoLeader, |(suspect, last)| {
+                Basis::Silence(Silence { suspect, is_leader: true, last: Some(last) })
+            })),
+            Role::Leader => {}
         }
         if !self.may_campaign() {
             self.stop_requesting_votes(context);
@@ -74,6 +77,7 @@ impl Raft {
             self.role = Role::Candidate;
             self.disk.term.set(term);
             self.disk.voted_for.set(Some(self.me));
+            self.last_heard = None;
             context.sync();
             context.note(Note::BecameCandidate);
         }

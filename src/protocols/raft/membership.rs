@@ -287,6 +287,7 @@ impl Raft {
         self.lacks_quorum = lacks_quorum;
         if lacks_quorum && self.settings.check_quorum {
             self.become_follower(self.term(), context);
+            context.base_on(Basis::NoMajority);
         } else {
             self.quorum_timer = self.start_timer(self.settings.timeout, Timer::Quorum, context);
         }

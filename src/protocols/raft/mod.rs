@@ -122,6 +122,8 @@ pub struct Raft {
     configurations: Vec<(u64, Members)>,
     /// Whether it has heard from a leader within the election timeout.
     hears_leader: bool,
+    /// The latest message of this term's leader. It is only for reporting.
+    last_heard: Option<(NodeId, Contact)>,
     /// Only followers and candidates have this timer.
     election_timer: Option<RunningTimer>,
     /// The number of the last [`RunningTimer`] that was set.
@@ -255,7 +257,7 @@ impl Raft {
         if term > self.term() {
             self.disk.term.set(term);
             self.disk.voted_for.set(None);
-            self.leader = None;
+            (self.leader, self.last_heard) = (None, None);
             context.sync();
         }
         if self.role == Role::Leader {
@@ -333,6 +335,7 @@ impl Protocol for Raft {
             machine: disk.snapshot.machine.clone(),
             configurations: Vec::new(),
             hears_leader: false,
+            last_heard: None,
             election_timer: None,
             last_timer_number: 0,
             votes: Members::default(),

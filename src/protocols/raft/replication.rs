@@ -325,6 +325,7 @@ impl Raft {
         }
         let new = self.leader != Some(from);
         self.leader = Some(from);
+        self.last_heard = Some((from, context.contact()));
         self.reset_election_timer(context);
         if new {
             self.send_held(context);

@@ -9,6 +9,7 @@ use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::durable::Durable;
 use netsplit_sim::frame::Leaderless;
+use netsplit_sim::observe::basis::Basis;
 use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::protocol::{
     About, Carries, Commands, Configuration, Described, Environment, Fates, InnerEffects, Parameter, Range,
@@ -76,6 +77,7 @@ pub struct MemberEffects {
     pub notes: Vec<u8>,
     /// With the number of notes made before each.
     pub reasons: Vec<(usize, &'static str)>,
+    pub bases: Vec<(usize, Basis)>,
     /// With a label in the numbering of the outer protocol.
     pub timers: Vec<(Span, TimerId, u8)>,
     pub cancelled: Vec<TimerId>,
@@ -190,6 +192,7 @@ impl<P: Portable> Live<P> {
             notes: effects.notes.into_iter().map(|note| OWN_NOTES + note).collect(),
             timers: effects.timers.into_iter().map(|(after, timer, id)| (after, id, label(timer))).collect(),
             reasons: effects.reasons,
+            bases: effects.bases,
             cancelled: effects.cancelled,
             synced: effects.synced,
             fates: effects.fates,

@@ -258,7 +258,7 @@ impl Sharded {
 
     fn carry_out(&mut self, id: ShardId, asked: MemberEffects, context: &mut Context<'_, Self>) {
         let Some(copy) = self.disk.records.copies.get(&id) else { return };
-        let members = copy.shard.members.clone();
+        let (members, shard) = (copy.shard.members.clone(), Basis::Shard(copy.shard.keys[0]));
         for (after, timer, label) in asked.timers {
             context.set_timer_as(timer, after, Timer::Member { shard: id, id: timer, label });
         }
@@ -266,7 +266,12 @@ impl Sharded {
         for made in 0..=asked.notes.len() {
             let reasons = asked.reasons.iter().filter(|(after, _)| *after == made && self.is_single_group());
             reasons.for_each(|(_, reason)| context.explain(reason));
-            asked.notes.get(made).into_iter().for_each(|note| context.environment().note(*note));
+            let bases = asked.bases.iter().filter(|(after, _)| *after == made);
+            bases.filter_map(|(_, basis)| basis.among(&members)).for_each(|basis| context.base_on(basis));
+            if let Some(note) = asked.notes.get(made) {
+                context.environment().note(*note);
+                context.base_on(shard);
+            }
         }
         asked.visible.into_iter().for_each(|(key, op)| context.visible(key, op));
         context.hand_on(asked.fates);

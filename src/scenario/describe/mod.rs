@@ -24,7 +24,7 @@ pub use crate::model::names::Names;
 pub use step::{Phrasing, step};
 pub(crate) use step::{Skipped, skipped_step, waiting_command, with_leader};
 use values::list;
-pub use values::{key, stored_value, value, values};
+pub use values::{key, number, stored_value, value, value_of, values};
 
 /// Describes a clock's offset and drift, such as `20.0 ms ahead and 100 ppm fast`.
 pub fn clock(ahead_ns: i64, drift_ppm: i32) -> String {
@@ -65,7 +65,7 @@ pub(crate) fn timer_kind(label: u8, about: &About) -> &'static str {
 
 /// Describes a client's request, such as `write v17 to k1`.
 pub fn call(call: Call) -> String {
-    let k = key(call.key());
+    let (k, value) = (key(call.key()), |one| value_of(call.key(), one));
     match call {
         Call::Read { .. } => texts::read(k),
         Call::Write { value: Value::TOMBSTONE, .. } => texts::delete(k),
@@ -107,10 +107,16 @@ pub fn outcome(operation: &Operation, history: &History, names: &Names) -> Strin
             texts::has_read(client, k, stored_value(history, operation.call.key(), read), took)
         }
         Outcome::Read(None) => texts::never_written(client, k, took),
-        Outcome::Values(found) => texts::has_read_several(client, k, values(history.values(found)), took),
+        Outcome::Values(found) => texts::has_read_several(
+            client,
+            k,
+            values::values_of(operation.call.key(), history.values(found)),
+            took,
+        ),
         Outcome::Written => texts::acknowledged(client, asked, took),
         Outcome::Swapped => {
-            texts::swapped(client, k, operation.call.writes().map_or_else(String::new, value), took)
+            let written = operation.call.writes().map(|written| value_of(operation.call.key(), written));
+            texts::swapped(client, k, written.unwrap_or_default(), took)
         }
         Outcome::NotSwapped => texts::not_swapped(client, k, took),
         Outcome::Refused(why) => texts::refused(client, why, took),
@@ -260,7 +266,7 @@ fn bare_event(event: &Event, trace: &Trace, history: &History, about: &About, na
         EventKind::Visible { node, op, key: k } => {
             let shown = match operation(op).map(|op| op.call) {
                 Some(Call::Write { value: v, .. } | Call::Cas { to: v, .. }) => {
-                    format!("{} = {}", key(k), value(v))
+                    format!("{} = {}", key(k), value_of(k, v))
                 }
                 Some(other) => format!("{}: {}", key(k), call(other)),
                 None => key(k),

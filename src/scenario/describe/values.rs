@@ -20,14 +20,36 @@ pub fn value(value: Value) -> String {
     }
 }
 
+/// A value of a key. Those of `x` are plain numbers, as on the map.
+pub fn value_of(key: Key, written: Value) -> String {
+    if key == Key::QUIET { number(written) } else { value(written) }
+}
+
+/// Like [`value`], without the `v`.
+pub fn number(written: Value) -> String {
+    match written.0 as i64 {
+        number @ 0.. if written != Value::TOMBSTONE && !written.is_forged() => number.to_string(),
+        _ => value(written),
+    }
+}
+
 /// The content of a key: a written value, such as `v7`, a counter's number, or `deleted`.
 pub fn stored_value(history: &History, key: Key, held: Value) -> String {
-    let text = held.live().map_or_else(|| texts::DELETED.to_owned(), value);
-    if history.counts(key) { text.trim_start_matches('v').to_owned() } else { text }
+    match held.live() {
+        None => texts::DELETED.to_owned(),
+        Some(count) if history.counts(key) => number(count),
+        Some(written) => value_of(key, written),
+    }
 }
 
 /// Several values, such as `v3 and v5`. If there are more than six, only the first five are listed.
 pub fn values(values: &[Value]) -> String {
+    values_of(Key(0), values)
+}
+
+/// The same for the values of a key: see [`value_of`].
+pub(super) fn values_of(key: Key, values: &[Value]) -> String {
+    let value = |one| value_of(key, one);
     match values {
         [] => texts::NOTHING.to_owned(),
         few if few.len() <= 6 => list(few.iter().map(|one| value(*one)).collect()),

@@ -2,7 +2,7 @@
 
 use netsplit_checkers::linearizability::Point;
 use netsplit_checkers::milestones::{self, Milestones};
-use netsplit_checkers::{Live, Replicas, Unknown, Verdict, Witness};
+use netsplit_checkers::{Live, Replicas, Verdict, Witness};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Promise;
@@ -254,8 +254,7 @@ fn apply_known_losses(
         (None, Verdict::Broken(Witness { event: None, .. }))
             if !frame.nodes.iter().any(|node| node.replica.is_acceptor) => {}
         (None, _) => {
-            *verdict =
-                at_risk.map_or(Verdict::Holds, |reason| Verdict::Unknown(Unknown { spent: 0, reason }));
+            *verdict = at_risk.map_or(Verdict::Holds, Verdict::unknown);
         }
     }
 }

@@ -3,7 +3,7 @@
 //! They assume that a write replaces the key's value. In some modes of a protocol, a write transfers tickets or keeps the
 //! maximum instead, and a correct result would look like a value that no client wrote, or like a lost write.
 
-use netsplit_checkers::{Unknown, Verdict};
+use netsplit_checkers::Verdict;
 use netsplit_sim::action::Action;
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
@@ -18,7 +18,7 @@ impl PlayedRun {
 
     /// The result of every check for registers if those checks don't apply, or `None` if they do.
     pub fn skipped_register_check(&self) -> Option<Verdict> {
-        let skipped = || Verdict::Unknown(Unknown { spent: 0, reason: texts::ONLY_FOR_REGISTERS.to_owned() });
+        let skipped = || Verdict::unknown(texts::ONLY_FOR_REGISTERS);
         (!self.has_registers()).then(skipped)
     }
 

@@ -1,6 +1,6 @@
 //! The checks of a scripted run that depend on the replicas' state. The simulator sees only the values in `node.store`.
 
-use netsplit_checkers::{Unknown, Verdict};
+use netsplit_checkers::Verdict;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::{History, Outcome};
 use netsplit_sim::protocol::Promise;
@@ -14,7 +14,7 @@ pub(super) fn skip_checks_of_empty_stores(results: &mut CheckResults, frame: &Fr
     if has_data && frame.nodes.iter().all(|node| node.replica.keys.is_empty()) {
         let names = [Promise::Converges, Promise::NoLostWrites].map(Promise::checker);
         for (_, verdict) in results.iter_mut().filter(|(name, _)| names.contains(name)) {
-            *verdict = Verdict::Unknown(Unknown { spent: 0, reason: texts::EMPTY_STORES.to_owned() });
+            *verdict = Verdict::unknown(texts::EMPTY_STORES);
         }
     }
 }

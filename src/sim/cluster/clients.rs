@@ -91,6 +91,7 @@ impl Cluster {
         if !is_sent {
             return self.returned(invoked_event, id, op, Outcome::Refused(Reason::BreakerOpen), None);
         }
+        self.record_switch(invoked_event, id, call, node);
         self.recheck_nodes(invoked_event, id, Some(call));
         let client = &mut self.state.clients[id.index()];
         client.advance_turn(&self.state.network);

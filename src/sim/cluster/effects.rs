@@ -24,7 +24,10 @@ impl Cluster {
         if !self.effects.fates.names.is_empty() {
             self.ledger.names.extend(self.effects.fates.names.drain(..).map(|name| (name, ())));
         }
-        if !(self.effects.notes.is_empty() && self.effects.reasons.is_empty()) {
+        if !(self.effects.notes.is_empty()
+            && self.effects.reasons.is_empty()
+            && self.effects.bases.is_empty())
+        {
             self.take_notes(id, cause);
         }
         let (is_synced, node) = (take(&mut self.effects.synced), &mut self.state.nodes[id.index()]);
@@ -78,10 +81,9 @@ impl Cluster {
         for note in take(&mut self.effects.notes) {
             self.record(cause, EventKind::Noted { node: id, note });
         }
-        for (notes, reason) in self.effects.reasons.drain(..) {
-            let event = if notes == 0 { cause } else { EventId(before + notes as u32 - 1) };
-            self.reasons.push((event, reason));
-        }
+        let event = |notes: usize| if notes == 0 { cause } else { EventId(before + notes as u32 - 1) };
+        self.reasons.extend(self.effects.reasons.drain(..).map(|(notes, reason)| (event(notes), reason)));
+        self.bases.extend(self.effects.bases.drain(..).map(|(notes, basis)| (event(notes), basis)));
         if take(&mut self.effects.aborted_slow_join) {
             self.state.membership.last_slow_join = Some(EventId(before));
         }

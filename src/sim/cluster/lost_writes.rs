@@ -4,6 +4,7 @@ use super::Cluster;
 use super::messages::{Payload, Stage};
 use crate::history::Outcome;
 use crate::ids::{EventId, NodeId, OpId};
+use crate::observe::basis::Basis;
 use crate::observe::lost_writes::{Loss, LossKind, Missing, Overwrite, Written};
 use crate::trace::EventKind;
 
@@ -153,6 +154,9 @@ impl Cluster {
     /// memory.
     #[cold]
     pub(super) fn settle_missing(&mut self) {
+        if self.state.missing.is_empty() {
+            return;
+        }
         let carries =
             |payload: &Option<Payload>| !matches!(payload, Some(Payload::Answer(..) | Payload::Told(..)));
         let in_flight = self.state.flights.iter().filter(|flight| flight.stage != Stage::Free);
@@ -174,7 +178,10 @@ impl Cluster {
         let mut writes = over.iter().filter_map(|missing| self.acknowledged_write(missing.loss.op)).collect();
         self.remove_stored(&mut writes);
         let is_gone = |missing: &&Missing| writes.iter().any(|written| written.op == missing.loss.op);
-        let certain = self.state.now;
+        let (certain, latest) = (self.state.now, EventId(self.trace.len() as u32 - 1));
+        let survivors = over.iter().filter(|missing| !is_gone(missing)).map(|missing| missing.loss);
+        let rescued = survivors.filter(|loss| matches!(loss.how, LossKind::Wiped | LossKind::Unsynced));
+        self.bases.extend(rescued.map(|loss| (latest, Basis::Rescued { write: loss.op, crash: loss.event })));
         self.ledger
             .losses
             .extend(over.iter().filter(is_gone).map(|missing| Loss { certain, ..missing.loss }));

@@ -5,9 +5,11 @@ use std::rc::Rc;
 
 use super::{Cluster, State};
 use crate::client::failover::{Attempt, FailoverPolicy, Scope};
+use crate::collections::ordered::OrderedMap;
 use crate::collections::sorting::InOrder;
 use crate::history::{Call, Operation, Outcome, Query, QueryId};
 use crate::ids::{ClientId, EventId, Key, NodeId, OpId};
+use crate::observe::basis::Basis;
 use crate::setup::{ClientSetup, Failover, Setup};
 use crate::sharding::ShardMap;
 
@@ -17,6 +19,10 @@ pub(crate) struct Routing {
     policy: Option<FailoverPolicy>,
     /// The newest shard map that the client has received. It only routes by it with [`ClientSetup::caches_map`].
     map: Option<Rc<ShardMap>>,
+    /// The nodes of its last read and of its last write. Like `failures`, it is only for [`Basis::LeftNode`].
+    last_nodes: [Option<NodeId>; 2],
+    /// By node: the latest request that has failed there.
+    failures: OrderedMap<NodeId, OpId>,
 }
 
 impl Routing {
@@ -24,7 +30,7 @@ impl Routing {
         let fails_over =
             (client.failover != Failover::Off || client.caches_map) && !asks_all && setup.nodes.len() > 1;
         let policy = fails_over.then(|| FailoverPolicy::new(setup.nodes.len(), client.timeout));
-        Self { policy, map: None }
+        Self { policy, ..Self::default() }
     }
 
     pub(super) fn checks_health(&self) -> bool {
@@ -93,6 +99,20 @@ impl Cluster {
         let chosen = policy.choose(scope, &candidates);
         self.note_failover(candidates[0], chosen);
         chosen
+    }
+
+    /// Records why a client sends a new request to `node`, if it has left another one.
+    pub(super) fn record_switch(&mut self, invoked: EventId, id: ClientId, call: Call, node: NodeId) {
+        let routing = &mut self.state.clients[id.index()].routing;
+        let last = routing.last_nodes[usize::from(!matches!(call, Call::Read { .. }))].replace(node);
+        if let Some((last, policy)) = last.filter(|last| *last != node).zip(routing.policy.as_ref())
+            && policy.avoids(routing.scope(Some(call)), last)
+        {
+            self.bases.push((
+                invoked,
+                Basis::LeftNode { node: last, failed: routing.failures.get(&last).copied() },
+            ));
+        }
     }
 
     fn note_failover(&mut self, from: NodeId, to: NodeId) {
@@ -188,10 +208,11 @@ impl Cluster {
     }
 
     /// Records that a request has timed out, or has found no leader or no quorum.
-    fn request_failed(&mut self, cause: EventId, id: ClientId, request: Attempt) {
-        let now = self.state.now;
+    fn request_failed(&mut self, cause: EventId, op: OpId, request: Attempt) {
+        let (id, now) = (self.history.operations[op.index()].client, self.state.now);
         if let Some(policy) = self.policy(id) {
             policy.failed(request, now);
+            self.state.clients[id.index()].routing.failures.insert(request.node, op);
             self.search(cause, id, request);
         }
     }
@@ -200,15 +221,15 @@ impl Cluster {
     pub(super) fn fail_over(&mut self, op: OpId) -> Option<NodeId> {
         let Operation { client: id, call, invoked_event, .. } = self.history.operations[op.index()];
         let request = self.attempt_of(op)?;
-        self.request_failed(invoked_event, id, request);
+        self.request_failed(invoked_event, op, request);
         let chosen = self.first_node(id, Some(call));
         (!self.policy(id)?.avoids(request.scope, chosen)).then_some(chosen)
     }
 
-    fn learn_from_outcome(&mut self, cause: EventId, id: ClientId, request: Attempt, outcome: Outcome) {
+    fn learn_from_outcome(&mut self, cause: EventId, op: OpId, request: Attempt, outcome: Outcome) {
         if outcome.is_unavailable() {
-            self.request_failed(cause, id, request);
-        } else if let Some(policy) = self.policy(id) {
+            self.request_failed(cause, op, request);
+        } else if let Some(policy) = self.policy(self.history.operations[op.index()].client) {
             policy.served(request);
         }
     }
@@ -221,22 +242,17 @@ impl Cluster {
         }
         // After a retry, the response may belong to any of the attempts.
         if let Some(request) = self.attempt_of(op).filter(|request| request.sent == invoked) {
-            self.learn_from_outcome(cause, id, request, outcome);
+            self.learn_from_outcome(cause, op, request, outcome);
         }
     }
 
     /// A query that has ended counts like its first failed part.
     pub(super) fn learn_from_query(&mut self, cause: EventId, query: QueryId) {
-        let Query { client, node, first, parts, invoked: sent, .. } = self.history.queries[query.0 as usize];
+        let Query { node, first, parts, invoked: sent, .. } = self.history.queries[query.0 as usize];
         let parts = &self.history.operations[first.index()..][..parts as usize];
         let failed = parts.iter().find(|part| part.outcome.is_unavailable());
-        if let Some(&Operation { call, outcome, .. }) = failed.or(parts.first()) {
-            self.learn_from_outcome(
-                cause,
-                client,
-                Attempt { scope: Scope::Queries, call, node, sent },
-                outcome,
-            );
+        if let Some(&Operation { id, call, outcome, .. }) = failed.or(parts.first()) {
+            self.learn_from_outcome(cause, id, Attempt { scope: Scope::Queries, call, node, sent }, outcome);
         }
     }
 

@@ -6,6 +6,7 @@ use super::{Answer, Described, HandlerError, Label, Protocol, Request, Roster, S
 use crate::history::History;
 use crate::ids::{EventId, Key, NodeId, OpId};
 use crate::network::Network;
+use crate::observe::basis::{Basis, Contact};
 use crate::observe::lost_writes::Name;
 use crate::observe::milestone::Milestone;
 use crate::random::Random;
@@ -59,6 +60,7 @@ pub struct InnerEffects<Q: Protocol> {
     pub notes: Vec<u8>,
     /// With the number of notes made before each.
     pub reasons: Vec<(usize, &'static str)>,
+    pub bases: Vec<(usize, Basis)>,
     /// With their handles.
     pub timers: Vec<(Span, Q::Timer, TimerId)>,
     pub cancelled: Vec<TimerId>,
@@ -85,6 +87,7 @@ pub(crate) struct Effects {
     pub(crate) notes: Vec<u8>,
     /// With the number of notes made before each.
     pub(crate) reasons: Vec<(usize, &'static str)>,
+    pub(crate) bases: Vec<(usize, Basis)>,
     /// With the kind of each.
     pub(crate) timers: Vec<(Span, TimerId, u8)>,
     pub(crate) cancelled: Vec<TimerId>,
@@ -188,8 +191,8 @@ impl Environment<'_> {
         };
         handler(&mut Context { environment, outbox: &mut outbox });
         let Outbox { sends, timers } = outbox;
-        let Effects { replies, visible, notes, reasons, cancelled, synced, fates, .. } = effects;
-        InnerEffects { sends, replies, visible, notes, reasons, timers, cancelled, synced, fates }
+        let Effects { replies, visible, notes, reasons, bases, cancelled, synced, fates, .. } = effects;
+        InnerEffects { sends, replies, visible, notes, reasons, bases, timers, cancelled, synced, fates }
     }
 }
 
@@ -309,6 +312,17 @@ impl<'a, P: Protocol> Context<'a, P> {
     pub fn explain(&mut self, reason: &'static str) {
         let Effects { notes, reasons, .. } = &mut self.environment.effects;
         reasons.push((notes.len(), reason));
+    }
+
+    /// Records the fact behind the last note of this handler, or else behind its event.
+    pub fn base_on(&mut self, basis: Basis) {
+        let Effects { notes, bases, .. } = &mut self.environment.effects;
+        bases.push((notes.len(), basis));
+    }
+
+    /// The message that this handler runs for, to be named in a later [`Basis`].
+    pub fn contact(&self) -> Contact {
+        Contact { event: self.environment.event, at: self.environment.links.now }
     }
 
     /// Like [`Self::explain`], for a leader that aborts a join because the newcomer responds but doesn't catch up. Not available

@@ -5,7 +5,7 @@ use crate::explain::witness_text::WitnessText;
 use crate::linearizability;
 use crate::models::causality::origins::{Answer, Steps, Violation};
 use crate::models::causality::{Graph, NEVER, Sees, order, witness};
-use crate::{Input, Unknown, Verdict, texts};
+use crate::{Doubt, Input, Unknown, Verdict, texts};
 use netsplit_sim::collections::sorting::InOrder;
 
 /// The budget for the preliminary linearizability check.
@@ -35,7 +35,7 @@ pub(crate) fn verdict(
         Answer::OutOfSteps => {
             let spent = steps.spent;
             let reason = if spent == 0 { texts::TOO_LONG.into() } else { texts::too_many_choices(spent) };
-            Verdict::Unknown(Unknown { spent, reason })
+            Verdict::out_of_steps(spent, reason)
         }
         Answer::Holds => match graph.unclear {
             None => Verdict::Holds,
@@ -43,10 +43,8 @@ pub(crate) fn verdict(
                 let wording = WitnessText::of(input.observations);
                 let operation = &input.observations.operations[operation.index()];
                 let answered = format!("{} {}", wording.short_on_key(operation), wording.answer(operation));
-                Verdict::Unknown(Unknown {
-                    spent: steps.spent,
-                    reason: texts::only_registers_and_sets(answered),
-                })
+                let reason = texts::only_registers_and_sets(answered);
+                Verdict::Unknown(Unknown { spent: steps.spent, doubt: Doubt::Input, reason })
             }
         },
     }

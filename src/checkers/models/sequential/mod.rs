@@ -28,7 +28,7 @@ use crate::explain::witness_text::WitnessText;
 use crate::history::observation::{Observations, Outcome};
 use crate::history::ties::Ties;
 use crate::linearizability;
-use crate::{Checker, Input, Unknown, Verdict, Witness, texts};
+use crate::{Checker, Input, Verdict, Witness, texts};
 use netsplit_sim::collections::sorting::InOrder;
 use problem::Problem;
 pub(crate) use saturation::STEPS_LIMIT;
@@ -63,7 +63,7 @@ fn check(input: &Input<'_>, budget: u64) -> Verdict {
     match decide(&Problem::whole(observations), budget, &mut spent) {
         Answer::Holds => Verdict::Holds,
         Answer::Impossible => Verdict::Broken(witness::witness(observations, None)),
-        Answer::OutOfSteps => Verdict::Unknown(Unknown { spent, reason: texts::too_many_orders(spent) }),
+        Answer::OutOfSteps => Verdict::out_of_steps(spent, texts::too_many_orders(spent)),
     }
 }
 

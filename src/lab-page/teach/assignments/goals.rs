@@ -20,7 +20,7 @@ pub(super) fn list(lab: &Lab, controls: &dyn Fn(usize, &Goal) -> Html) -> Html {
         <div data-solved={own.map(|own| own.is_solved().to_string())}>
             <ol class="goals">{ for assignment.terms.goals.iter().enumerate().map(item) }</ol>
             <div role="status">
-                { for own.and_then(|own| own.judged.as_ref().err()).map(|why| html! { <p class="refused">{ why }</p> }) }
+                { for own.and_then(|own| own.judged.as_ref().err()).map(|why| html! { <p class="refused">{ why.to_string() }</p> }) }
                 if let Some(text) = solved { <p class="solved">{ text }</p> }
             </div>
         </div>

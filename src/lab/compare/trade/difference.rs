@@ -9,6 +9,24 @@ use crate::state::run::time_scale::{milliseconds, whole_percent};
 use crate::state::worker::tried::Tried;
 use crate::units;
 
+/// The way in which a clause sets a new amount against the old one.
+#[derive(Clone, Copy)]
+pub(super) enum Contrast {
+    /// The new design is in use.
+    Not,
+    /// It is only offered.
+    InsteadOf,
+}
+
+impl Contrast {
+    fn of(self, clause: String, old: String) -> String {
+        match self {
+            Self::Not => texts::but_not(clause, old),
+            Self::InsteadOf => texts::instead_of(clause, old),
+        }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Measure {
     Lost,
@@ -220,11 +238,10 @@ impl<'a> Pair<'a> {
 
     /// A clause about a real difference, such as `failed requests fall from 71 to 0`.
     pub(super) fn clause(self, measure: Measure) -> String {
-        self.clause_with(measure, texts::NOT)
+        self.clause_with(measure, Contrast::Not)
     }
 
-    /// `not` separates a new amount from the old one.
-    pub(super) fn clause_with(self, measure: Measure, not: &str) -> String {
+    pub(super) fn clause_with(self, measure: Measure, contrast: Contrast) -> String {
         let numbers = |counts: [usize; 2]| counts.map(|count| units::grouped(count as f64));
         let change = |name: &str, counts: [usize; 2]| {
             let [from, to] = numbers(counts);
@@ -257,32 +274,29 @@ impl<'a> Pair<'a> {
             },
             Measure::Throughput => {
                 let [old, new] = self.both(|outcome| units::grouped(outcome.throughput));
-                texts::serves(new, not, old)
+                contrast.of(texts::serves(new), old)
             }
             Measure::WriteTime | Measure::ReadTime => {
                 let [old, new] = times();
-                texts::take(
-                    if measure == Measure::WriteTime { texts::WRITES } else { texts::READS },
-                    new,
-                    not,
-                    old,
-                )
+                let requests = if measure == Measure::WriteTime { texts::WRITES } else { texts::READS };
+                contrast.of(texts::take(requests, new), old)
             }
             Measure::VisibleTime => {
                 let [old, new] = times();
-                texts::visible_after(new, not, old)
+                contrast.of(texts::visible_after(new), old)
             }
             Measure::ShardsPerScan => {
-                let [old, new] = self.shards_per_scan().unwrap_or_default().map(tenths);
-                texts::scan_asks(&new, if new == "1" { texts::SHARD } else { texts::SHARDS }, not, old)
+                let [old, new] = self.shards_per_scan().unwrap_or_default();
+                let shards = if libm::round(10.0 * new) == 10.0 { texts::SHARD } else { texts::SHARDS };
+                contrast.of(texts::scan_asks(tenths(new), shards), tenths(old))
             }
-            Measure::Nodes => {
-                texts::needs(units::count(self.after.nodes as u64, texts::NODE), not, self.before.nodes)
-            }
-            Measure::Replicas => texts::has_replicas(
-                units::count(self.after.replicas as u64, texts::REPLICA),
-                not,
-                self.before.replicas,
+            Measure::Nodes => contrast.of(
+                texts::needs(units::count(self.after.nodes as u64, texts::NODE)),
+                self.before.nodes.to_string(),
+            ),
+            Measure::Replicas => contrast.of(
+                texts::has_replicas(units::count(self.after.replicas as u64, texts::REPLICA)),
+                self.before.replicas.to_string(),
             ),
             Measure::Durability if self.after.keeps_writes => texts::KEEPS_WRITES.to_owned(),
             Measure::Durability => texts::RISKS_WRITES.to_owned(),

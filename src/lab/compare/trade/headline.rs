@@ -7,6 +7,7 @@ use super::offer::{self, gain_for};
 use super::two_designs::Shown;
 use super::{Trade, texts};
 use crate::map::Map;
+use crate::results::status::claim::Claim;
 use crate::results::status::damage::other_losses;
 use crate::results::status::result::{Headline, has_fresh_reads, serves_everyone};
 use crate::results::status::steady::round_trip;
@@ -153,9 +154,10 @@ fn verdict(run: &Run, pair: Pair<'_>, goal: Option<Goal>, live: Status) -> Headl
     if pair.after.replicas < pair.before.replicas && price != Some(Measure::Replicas) {
         status = status.after(&sentence(&pair.clause(Measure::Replicas)));
     }
-    status = status.and(&if pair.has_incident() { live.detail } else { other_losses(run) });
+    let why = live.why;
+    status = status.and_detail(if pair.has_incident() { live } else { other_losses(run) });
     let race = run.account.damage.raced.first().filter(|_| price == Some(Measure::Lost));
-    status.why = race.copied().map(Subject::OverwrittenWrite).or(live.why);
+    status.why = race.copied().map(Subject::OverwrittenWrite).or(why);
     let without_gain = if price.is_some() { texts::NO_GAIN } else { texts::NO_DIFFERENCE };
     Headline { gain: words.unwrap_or(without_gain.to_owned()), status, has_price: gain.or(price).is_some() }
 }
@@ -186,7 +188,7 @@ fn throughput_change(pair: Pair<'_>) -> Option<String> {
 
 /// The run's own sentence, unless it has nothing to say yet.
 fn explanation(live: &Status) -> &str {
-    if live.text == status_texts::NO_RECENT_WRITE { "" } else { &live.text }
+    if live.claim == Some(Claim::NoRecentWrite) { "" } else { &live.text }
 }
 
 /// The worst price with the cause that its trial has found, or else followed by `explanation`.
@@ -200,7 +202,9 @@ fn price_with_cause(pair: Pair<'_>, prices: &[Measure], explanation: &str) -> St
     let cause = match prices {
         _ if pair.has_incident() => None,
         // Replication lag also leaves the time for a race.
-        [Measure::Lost, Measure::Stale, ..] if are_races && stale_cause == Some(texts::BECAUSE_OF_LAG) => {
+        [Measure::Lost, Measure::Stale, ..]
+            if are_races && pair.after.screen.stale_cause == Some(StaleCause::Lag) =>
+        {
             clause = texts::and(clause, pair.clause(Measure::Stale));
             stale_cause
         }

@@ -241,7 +241,7 @@ pub(super) fn gain_and_price(goal: Option<Goal>, pair: Pair<'_>) -> String {
     let measured =
         prices.iter().filter(|price| !matches!(price, Measure::Durability | Measure::Linearizability));
     prices.truncate(measured.count().clamp(1, 2));
-    let clause = |measure| pair.clause_with(measure, texts::INSTEAD_OF);
+    let clause = |measure| pair.clause_with(measure, super::difference::Contrast::InsteadOf);
     let price = prices.into_iter().map(clause).reduce(texts::and);
     let gain = goal.and_then(|goal| gain_for(goal, pair)).map(clause);
     let period = describe(pair.after.period);

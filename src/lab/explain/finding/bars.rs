@@ -9,7 +9,7 @@ use netsplit_sim::trace::EventKind;
 
 use super::step::{Fact, Step};
 use crate::state::run::Run;
-use crate::state::run::causes::faults::Fault;
+use crate::state::run::causes::fault::Fault;
 
 /// The minimum width of a bar, as a multiple of the gap between two moments.
 const WIDTH: f64 = 10.0;
@@ -53,7 +53,7 @@ impl Bar {
     }
 
     /// A fault that is in the settings from the start has no event.
-    pub(crate) fn of_fault(run: &Run, Fault { from, to, text, place }: Fault) -> Self {
+    pub(crate) fn of_fault(run: &Run, Fault { from, to, kind, place }: Fault) -> Self {
         let played = run.session.played_scenario();
         let then = (0..played.script.len()).filter(|index| played.script[*index].at == from);
         let is_there = |index: &usize| {
@@ -62,7 +62,8 @@ impl Bar {
         };
         let scripted =
             then.clone().filter(is_there).chain(then).find_map(|index| Self::of_script(run, index));
-        let step = || Step { is_fault: true, place, ..Step::state(from, Fact::Told(text)) };
+        let step =
+            || Step { is_fault: true, place, ..Step::state(from, Fact::Told(run.fault_sentence(&kind))) };
         scripted.unwrap_or_else(|| Self { to, ..Self::new(step(), Look::Fault) })
     }
 

@@ -2,6 +2,7 @@
 
 use netsplit_protocols::profile::recovery::{MessageRole, NoteRole};
 use netsplit_sim::ids::{Endpoint, EventId, MessageId, NodeId};
+use netsplit_sim::observe::basis::Basis;
 use netsplit_sim::trace::{Event, EventKind};
 
 use crate::state::run::Run;
@@ -23,10 +24,25 @@ pub(crate) struct Exchange {
     pub(crate) is_lost: bool,
 }
 
+/// Why it was this node that asked for votes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Start {
+    /// Its election timer was the first to run out since the last takeover.
+    First,
+    /// This rival's timer had run out before, at this event, and the rival could still win.
+    After(NodeId, EventId),
+    /// A round since the last takeover had ended without a winner.
+    AfterFailure,
+    NextInLine,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Campaign {
     pub(crate) node: NodeId,
     pub(crate) since: EventId,
+    /// The election timer that began it, or its pre-vote.
+    timeout: Option<EventId>,
+    pub(crate) start: Option<Start>,
     pub(crate) is_pre_vote: bool,
     pub(crate) exchanges: Vec<Exchange>,
     /// Whether it has asked a node that was a candidate itself.
@@ -79,6 +95,7 @@ pub(crate) struct Round {
 #[derive(Default)]
 pub(crate) struct Campaigns {
     all: Vec<Campaign>,
+    last_takeover: Option<EventId>,
 }
 
 impl Campaigns {
@@ -87,7 +104,8 @@ impl Campaigns {
     }
 
     /// The winner's round. `None` if it has asked for no votes.
-    pub(crate) fn finish(&mut self, winner: NodeId) -> Option<Round> {
+    pub(crate) fn finish(&mut self, winner: NodeId, takeover: EventId) -> Option<Round> {
+        self.last_takeover = Some(takeover);
         let index = self.all.iter().position(|one| one.node == winner);
         self.all.iter_mut().for_each(|one| one.is_over = true);
         Some(Round { outcome: Outcome::Won, campaigns: vec![self.all.remove(index?)] })
@@ -109,26 +127,58 @@ impl Campaigns {
         Some(Round { outcome: Outcome::Lost, campaigns: vec![own.clone()] })
     }
 
-    fn begin(&mut self, node: NodeId, since: EventId, is_pre_vote: bool) {
+    /// `is_retry` says that the node was still a candidate when its timer ran out.
+    fn start_of(&self, node: NodeId, is_retry: bool) -> Option<Start> {
+        let mut recent =
+            self.all.iter().filter(|one| one.timeout.is_some() && one.timeout > self.last_takeover);
+        if recent.clone().any(|one| one.is_over || is_retry && one.node == node) {
+            Some(Start::AfterFailure)
+        } else if is_retry {
+            None
+        } else if recent.clone().next().is_none() {
+            Some(Start::First)
+        } else {
+            recent
+                .find(|one| one.node != node && one.can_win())
+                .and_then(|one| Some(Start::After(one.node, one.timeout?)))
+        }
+    }
+
+    fn begin(&mut self, node: NodeId, since: EventId, (timeout, start): (Option<EventId>, Option<Start>)) {
         self.all.retain(|one| one.node != node);
+        let (is_pre_vote, exchanges) = (timeout == Some(since), Vec::new());
         self.all.push(Campaign {
             node,
             since,
+            timeout,
+            start,
             is_pre_vote,
-            exchanges: Vec::new(),
+            exchanges,
             has_rival: false,
             is_over: false,
         });
     }
 
     pub(crate) fn add(&mut self, run: &Run, id: EventId, event: &Event) {
+        let cluster = run.session.cluster();
         match event.kind {
             // Without pre-vote, the note follows immediately.
             EventKind::TimerFired { node, label } if run.roles.election_timer == Some(label.into()) => {
-                self.begin(node, id, true);
+                self.begin(node, id, (Some(id), self.start_of(node, cluster.bases(id).next().is_none())));
             }
             EventKind::Noted { node, note } if run.roles.note(note) == Some(NoteRole::BecameCandidate) => {
-                self.begin(node, id, false);
+                // A leader can also hand over to a node, whose last pre-vote then has nothing to do with this election.
+                let follows_pre_vote = match cluster.trace().get(event.cause.index()).map(|cause| cause.kind)
+                {
+                    Some(EventKind::Delivered { label, .. }) => {
+                        run.roles.message(label) == Some(MessageRole::Vote)
+                    }
+                    cause => matches!(cause, Some(EventKind::TimerFired { .. })),
+                };
+                let next_in_line =
+                    cluster.bases(id).any(|basis| basis == Basis::NextInLine).then_some(Start::NextInLine);
+                let pre_vote = self.of(node).filter(|one| one.is_pre_vote && follows_pre_vote);
+                self.begin(node, id, pre_vote.map_or((None, next_in_line), |one| (one.timeout, one.start)));
             }
             EventKind::Sent { .. } => _ = self.send(run, event),
             EventKind::Delivered { message, .. } | EventKind::Dropped { message, .. } => {

@@ -8,10 +8,11 @@ use netsplit_sim::action::Action;
 use netsplit_sim::history::{Call, Operation, Outcome};
 use netsplit_sim::ids::{ClientId, Endpoint, EventId, Key, NodeId, OpId, Value};
 use netsplit_sim::sites::SiteAction;
+use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 use netsplit_texts::capitalised;
 
-use super::step::{Fact, Step};
+use super::step::{Fact, Step, Switch};
 use super::texts;
 use crate::design::setup::headline::listed;
 use crate::explain::finding::campaigns::Round;
@@ -38,7 +39,7 @@ pub(crate) fn word(run: &Run, played: &Scenario, step: &mut Step) {
         step.text = line(run, step).unwrap_or_default();
         step.flag = step
             .node()
-            .filter(|_| matches!(step.fact, Fact::TookOver(_)))
+            .filter(|_| matches!(step.fact, Fact::TookOver(_) | Fact::Promoted(_)))
             .map(|node| takeover_title(run, node));
     }
 }
@@ -48,9 +49,11 @@ fn line(run: &Run, step: &Step) -> Option<String> {
     let name = step.node().map_or("", |node| then.name(node));
     Some(match &step.fact {
         Fact::Change(_) => return None,
-        Fact::TimedOut(_, Some(silence)) => texts::timed_out_after(name, units::span(*silence)),
-        Fact::TimedOut(_, None) => texts::timed_out(name),
-        Fact::TookOver(None) => texts::became(name, run.leader_word().unwrap_or(texts::PRIMARY)),
+        Fact::TimedOut { silence, .. } => match silence.and_then(|silence| silence.last) {
+            Some(last) => texts::timed_out_after(name, units::span(step.at.since(last.at))),
+            None => texts::timed_out(name),
+        },
+        Fact::TookOver(None) | Fact::Promoted(_) => texts::became(name, run.role_word()),
         Fact::TookOver(Some(round)) => {
             let (campaign, view) = (&round.campaigns[0], &run.frame.nodes[step.node()?.index()].replica);
             // Once the winner has stepped down, its term may be a later one.
@@ -78,8 +81,14 @@ fn line(run: &Run, step: &Step) -> Option<String> {
             NoteRole::ChangedHints => texts::keeps_hints(then.names(nodes)),
             _ => texts::DROPPED_REPLICA.to_owned(),
         },
-        Fact::CaughtUp(mechanism, None) => texts::got_updates(name, mechanism_name(run, *mechanism)),
-        Fact::CaughtUp(mechanism, Some(_)) => texts::caught_up(name, mechanism_name(run, *mechanism)),
+        Fact::CaughtUp(one) => {
+            let mechanism = mechanism_name(run, one.mechanism, one.from, step.at);
+            if one.dropped.is_some() {
+                texts::got_updates(name, mechanism)
+            } else {
+                texts::caught_up(name, mechanism)
+            }
+        }
         Fact::Resumed(_, scopes) => {
             // The step is at the first one's event.
             let names = |scopes: &[Scope]| {
@@ -103,12 +112,12 @@ fn line(run: &Run, step: &Step) -> Option<String> {
             }
         }
         Fact::Switched(_, all) => {
-            let (client, [old, new]) = all[0];
+            let Switch { client, old, new, .. } = all[0];
             let first = texts::switched(run.names.client(client), then.name(old), then.name(new));
             match &all[1..] {
                 [] => first,
                 others => {
-                    texts::switched_later(first, client_names(run, others.iter().map(|(client, _)| *client)))
+                    texts::switched_later(first, client_names(run, others.iter().map(|one| one.client)))
                 }
             }
         }
@@ -265,14 +274,15 @@ fn request(run: &Run, request: &Operation, times: usize, is_stale: bool) -> Opti
     Some(if is_stale { texts::stale(read) } else { read })
 }
 
-pub(crate) fn mechanism_name(run: &Run, mechanism: Mechanism) -> &'static str {
+/// A log is the leader's only if its sender led at that time. A candidate, for example, fetches the log of a backup.
+pub(crate) fn mechanism_name(run: &Run, mechanism: Mechanism, sender: NodeId, at: Time) -> String {
     match mechanism {
-        Mechanism::Log if run.has_primary() => texts::PRIMARYS_LOG,
-        Mechanism::Log => texts::LEADERS_LOG,
-        Mechanism::Snapshot => texts::SNAPSHOT,
-        Mechanism::ReadRepair => texts::READ_REPAIR,
-        Mechanism::HintedHandoff => texts::HINTED_HANDOFF,
-        Mechanism::AntiEntropy => texts::ANTI_ENTROPY,
-        _ => texts::MERGE,
+        Mechanism::Log if run.leader_at(at) == Some(sender) => texts::log_of_role(run.role_word()),
+        Mechanism::Log => texts::log_of(run.moment(at).name(sender)),
+        Mechanism::Snapshot => texts::SNAPSHOT.to_owned(),
+        Mechanism::ReadRepair => texts::READ_REPAIR.to_owned(),
+        Mechanism::HintedHandoff => texts::HINTED_HANDOFF.to_owned(),
+        Mechanism::AntiEntropy => texts::ANTI_ENTROPY.to_owned(),
+        Mechanism::Merge => texts::MERGE.to_owned(),
     }
 }

@@ -9,7 +9,7 @@ pub mod evidence;
 pub(crate) mod focus;
 pub(crate) mod lines;
 pub mod pause;
-mod reasons;
+pub(crate) mod reasons;
 pub mod step;
 pub(crate) mod texts;
 
@@ -81,7 +81,8 @@ impl Finding {
         let is_unserved = matches!(self.subject, Some(Subject::Unserved(_)));
         let anomaly = self.subject.map(|_| self.anomaly(moment));
         // One of many unserved requests isn't worth a step in the middle of a recovery.
-        let host = anomaly.as_ref().filter(|_| is_unserved).and_then(|own| host(&steps, own)).cloned();
+        let host = anomaly.as_ref().filter(|_| is_unserved).and_then(|own| host(&steps, own));
+        let host = host.or_else(|| self.late_acknowledgement(moment)).cloned();
         // The sentence about an unserved request already says where it got stuck.
         let proofs =
             self.bars.iter().filter(|bar| bar.step.at <= moment && (bar.look == Look::Fault || !is_unserved));
@@ -89,6 +90,7 @@ impl Finding {
             match steps.iter_mut().find(|step| step.covers(own)) {
                 // The story knows more about these: the other losses, the votes, or the repeats.
                 Some(Step { fact: Fact::Lost(_) | Fact::TookOver(_) | Fact::Request { .. }, .. }) => {}
+                Some(told @ Step { fact: Fact::Promoted(_), .. }) => told.is_fault |= own.is_fault,
                 Some(told) => *told = own.clone(),
                 None => steps.push(own.clone()),
             }
@@ -101,6 +103,7 @@ impl Finding {
             if self.is_headline {
                 (step.detail.lead, step.detail.reason) =
                     (texts::sentence(plain(&self.title)), self.says.clone());
+                step.detail.why = None;
                 step.detail.trouble = self.subject.and_then(|subject| trouble(run, subject));
             }
         }
@@ -119,14 +122,23 @@ impl Finding {
         })
     }
 
+    /// The acknowledgement that came after an overwrite, and made it an anomaly. The overwrite has its own step already.
+    fn late_acknowledgement(&self, moment: Time) -> Option<&Step> {
+        let mut steps = self.bars.iter().map(|bar| &bar.step);
+        steps.clone().find(|step| matches!(step.fact, Fact::Overwritten(_)) && step.at < moment)?;
+        steps.rfind(|step| step.at == moment && step.request().is_some())
+    }
+
     fn add_details(&mut self, run: &Run, present: &str) {
         let (played, count) = (run.session.played_scenario(), self.steps.len());
         let start = self.steps.first().map_or(Time::ZERO, |first| first.at);
         let middle = if count > MOST_ROWS { KEPT_ROWS.0..count - KEPT_ROWS.1 } else { 0..0 };
         for index in 0..count {
-            let (lead, reason) = reasons::headline(run, &played, &self.steps[..=index]);
+            let why = reasons::of(run, &played, &self.steps[index]);
+            let (lead, reason) = reasons::headline(run, &self.steps[index], why.as_ref());
             let Step { at, fact, detail, .. } = &mut self.steps[index];
-            (detail.lead, detail.reason, detail.is_folded) = (lead, reason, middle.contains(&index));
+            (detail.lead, detail.reason, detail.why, detail.is_folded) =
+                (lead, reason, why, middle.contains(&index));
             detail.time = match index {
                 _ if matches!(fact, Fact::Present(..)) => {
                     present.clone_into(&mut detail.reason);

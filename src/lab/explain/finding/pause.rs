@@ -37,7 +37,7 @@ fn bar(pause: &Pause, steps: &[Step]) -> Option<PauseBar> {
     let within = || steps.iter().filter(|step| step.event.is_some() && (pause.from..=end).contains(&step.at));
     let takeover = within().rfind(|step| step.is_takeover());
     let is_in_time = |step: &&Step| takeover.is_none_or(|takeover| step.at <= takeover.at);
-    let timeout = within().filter(is_in_time).find(|step| matches!(step.fact, Fact::TimedOut(..)));
+    let timeout = within().filter(is_in_time).find(|step| matches!(step.fact, Fact::TimedOut { .. }));
     let resumed = pause.end.and_then(|(event, _)| {
         steps.iter().find(|step| step.event == Some(event) && step.request().is_some())
     });

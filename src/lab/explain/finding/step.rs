@@ -7,10 +7,12 @@ use netsplit_scenario::metrics::lost_writes::LostWrite;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{ClientId, Endpoint, EventId, Key, NodeId, OpId};
+use netsplit_sim::observe::basis::Silence;
 use netsplit_sim::observe::lost_writes::Overwrite;
-use netsplit_sim::time::{Span, Time};
+use netsplit_sim::time::Time;
 
 use super::focus::Focus;
+use super::reasons::Reason;
 use crate::explain::finding::campaigns::Round;
 use crate::state::run::Run;
 use crate::state::run::account::clients::Trouble;
@@ -21,21 +23,26 @@ use crate::state::run::changes::Change;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Fact {
     Change(Change),
-    /// The node's first timeout since it last heard from this leader, and the length of that silence. It has no length
-    /// if the node hasn't heard from the leader since it took over.
-    TimedOut(NodeId, Option<Span>),
+    /// The node gave up on its leader, or on waiting for one. A candidate that tries again hasn't timed out.
+    TimedOut {
+        /// `None` if it knew no leader.
+        silence: Option<Silence>,
+        /// Whether no other node's election timer has run out since the last takeover.
+        is_first: bool,
+    },
     /// With its round, if it was elected.
     TookOver(Option<Rc<Round>>),
+    /// The node took over because of this action of the script, which has no step of its own.
+    Promoted(EventId),
     /// These nodes took over the shards with these first keys.
     TookOverShards(Vec<NodeId>, Vec<Key>),
     FailedRound(Rc<Round>),
     Noted(NoteRole, Vec<NodeId>),
-    /// A write that the node had missed has arrived. With that write, if it is of the watched key.
-    CaughtUp(Mechanism, Option<OpId>),
+    CaughtUp(Arrival),
     /// This write ended these pauses.
     Resumed(OpId, Vec<Scope>),
-    /// This request was the first of these clients' to succeed elsewhere. Each has its old and its new node.
-    Switched(OpId, Vec<(ClientId, [NodeId; 2])>),
+    /// This request was the first of these clients' to succeed elsewhere. They all left the same node.
+    Switched(OpId, Vec<Switch>),
     /// A request has ended, or is still waiting. Equal requests of one client in a row are one step.
     Request {
         op: OpId,
@@ -48,6 +55,7 @@ pub(crate) enum Fact {
     ReachedOnly(OpId, Vec<NodeId>),
     /// This write was still on its way to the node when another request began.
     Lag(OpId),
+    /// They have the same reason.
     Lost(Vec<LostWrite>),
     Overwritten(Overwrite),
     /// The node removed this uncommitted write from its log.
@@ -58,6 +66,27 @@ pub(crate) enum Fact {
     Told(String),
     /// The last line, which says why the cluster hasn't recovered by the playhead.
     Present(String, Option<Rc<Round>>),
+}
+
+/// A write that a node had missed has arrived.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Arrival {
+    pub(crate) mechanism: Mechanism,
+    /// The sender, which is the node itself if it has repaired its own replica.
+    pub(crate) from: NodeId,
+    /// That write, if it is of the watched key.
+    pub(crate) write: Option<OpId>,
+    /// Otherwise, the event at which a fault last dropped a message to the node.
+    pub(crate) dropped: Option<EventId>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Switch {
+    pub(crate) client: ClientId,
+    pub(crate) old: NodeId,
+    pub(crate) new: NodeId,
+    /// See [`Basis::LeftNode`](netsplit_sim::observe::basis::Basis::LeftNode).
+    pub(crate) failed: Option<OpId>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -87,6 +116,8 @@ pub struct Detail {
     /// The large words of the headline, and the rest of it.
     pub lead: String,
     pub reason: String,
+    /// The value that `reason` words. `None` if the step has no reason, or shows the finding's or the headline's instead.
+    pub(crate) why: Option<Reason>,
     /// Whether it is in the middle of a long list, which hides it until the stepper gets there.
     pub is_folded: bool,
     /// The problem of the step's request. Its client's card would otherwise describe the worst recent one.
@@ -150,7 +181,7 @@ impl Step {
     }
 
     pub(crate) fn is_takeover(&self) -> bool {
-        matches!(self.fact, Fact::TookOver(_) | Fact::TookOverShards(..))
+        matches!(self.fact, Fact::TookOver(_) | Fact::Promoted(_) | Fact::TookOverShards(..))
     }
 
     /// Whether this step already tells the other one. A loss is the consequence of its event, so it is told separately.
@@ -158,6 +189,7 @@ impl Step {
         match (&self.fact, &other.fact) {
             (Fact::Lost(all), Fact::Lost(some)) => some.iter().all(|one| all.contains(one)),
             (Fact::Lost(_), _) | (_, Fact::Lost(_)) => false,
+            (Fact::Promoted(command), Fact::Change(_)) => Some(*command) == other.event,
             // The parts of a query end in one event.
             (Fact::Request { op, .. }, Fact::Request { op: other, .. }) => op == other,
             // Two runs side by side have events with the same numbers.

@@ -2,8 +2,6 @@
 
 use netsplit_texts::texts;
 
-pub(super) use crate::texts::PRIMARY;
-
 // Lines, with the markup of [`crate::state::page::emphasis`].
 texts! {
     the_leader(node, role) = "{node}, the {role},";
@@ -42,8 +40,8 @@ texts! {
     lost(count) = "«{count} acknowledged writes were lost»";
     A_SHARD = "a shard";
     CLIENT = "client";
-    PRIMARYS_LOG = "the primary’s log";
-    LEADERS_LOG = "the leader’s log";
+    log_of_role(role) = "the {role}’s log";
+    log_of(node) = "{node}’s log";
     SNAPSHOT = "a snapshot";
     READ_REPAIR = "read repair";
     HINTED_HANDOFF = "hinted handoff";
@@ -85,8 +83,7 @@ texts! {
     at(time) = "at {time}";
     sentence(words) = "{words}.";
     clause(words) = "{words},";
-    BECAUSE = "because ";
-    first_because(reason) = "The first was lost because {reason}.";
+
     because(reason) = "because {reason}.";
 }
 
@@ -106,7 +103,8 @@ texts! {
 // Failovers.
 texts! {
     heard_no_leader(role) = "because it had heard from no {role} for too long.";
-    heard_nothing_for(leader, time) = "because it had heard nothing from {leader} for {time}.";
+    no_heartbeat_for(leader, time) = "because it had received no heartbeat from {leader} for {time}.";
+    no_heartbeat_yet(leader) = "because it had received no heartbeat from {leader} since it started.";
     TIMER_WAS_FIRST = " Each node picks its own timeout. This one ran out first, so it asks for votes.";
     STARTS_PRE_VOTE = " Each node picks its own timeout, and this one ran out first. It now asks whether it could win (a pre-vote).";
     ASKS_FOR_VOTES = " So it asks for votes.";

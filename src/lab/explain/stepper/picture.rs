@@ -75,7 +75,7 @@ impl Stepper {
 fn point_out(map: Map<'_>, step: &Step, picture: &mut MapPicture) {
     let node = picture.nodes.iter_mut().find(|mark| Some(mark.node) == step.node());
     match (&step.fact, node) {
-        (Fact::TimedOut(..), node) => {
+        (Fact::TimedOut { .. }, node) => {
             // It has already started its next timer.
             if let Some(mark) = node.filter(|mark| mark.shown.is_none()) {
                 mark.ring =

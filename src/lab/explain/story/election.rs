@@ -1,11 +1,13 @@
 //! Draws an election on the map: each node's timer, the candidates' tallies, and the votes in flight.
 
 use netsplit_geometry::text_width;
+use netsplit_protocols::profile::recovery::MessageRole;
 use netsplit_sim::frame::{Leaderless, NodeFrame, Status as NodeStatus};
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::time::Span;
+use netsplit_sim::ids::{Endpoint, NodeId};
+use netsplit_sim::time::{Span, Time};
+use netsplit_sim::trace::EventKind;
 
-use super::record::{Record, last_heard};
+use super::record::Record;
 use super::texts;
 use crate::explain::finding::campaigns::{Campaign, Exchange, Says};
 use crate::map::Map;
@@ -21,6 +23,8 @@ use crate::units;
 
 /// From this many nodes on, the rings have no digits, and only the leading candidate has arrows.
 const CROWD: usize = 9;
+/// The most events that are searched for a leader's last message.
+const LOOK_BACK: usize = 20_000;
 
 fn running(run: &Run) -> impl Iterator<Item = &NodeFrame> {
     run.frame.nodes.iter().filter(|node| node.status == NodeStatus::Up)
@@ -75,6 +79,22 @@ pub(super) fn caption(run: &Run, record: &Record) -> Option<String> {
 /// The silence after which a node gives up on its leader.
 pub(super) fn patience(run: &Run, node: NodeId) -> Span {
     Span(run.session.profile().recovery.silence.iter().filter_map(|id| run.parameter(node, id)).sum())
+}
+
+/// When a node last got a message from the leader, before the event with this index.
+fn last_heard(run: &Run, node: NodeId, leader: NodeId, index: usize) -> Option<Time> {
+    let link: (Endpoint, Endpoint) = (leader.into(), node.into());
+    let is_it = |kind| {
+        matches!(kind, EventKind::Delivered { from, to, label, .. }
+            if (from, to) == link && !matches!(run.roles.message(label), Some(MessageRole::Vote | MessageRole::VoteRequest)))
+    };
+    run.session
+        .cluster()
+        .trace()
+        .before(index)
+        .take(LOOK_BACK)
+        .find(|(_, event)| is_it(event.kind))
+        .map(|(_, event)| event.at)
 }
 
 /// The fraction of a node's timeout that is left, and that time if the node has already chosen it.

@@ -2,18 +2,17 @@
 
 use std::rc::Rc;
 
-use netsplit_protocols::profile::recovery::{Mechanism, MessageRole, NoteRole};
+use netsplit_protocols::profile::recovery::NoteRole;
+use netsplit_scenario::model::StepAction;
 use netsplit_sim::collections::node_set::Nodes;
-use netsplit_sim::ids::{Endpoint, EventId, NodeId, OpId};
+use netsplit_sim::ids::{EventId, NodeId, OpId};
+use netsplit_sim::observe::basis::Basis;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{DropCause, Event, EventKind};
 
-use crate::explain::finding::campaigns::{Campaigns, Outcome, Round};
-use crate::explain::finding::step::{Fact, Step};
+use crate::explain::finding::campaigns::{Campaigns, Outcome, Round, Start};
+use crate::explain::finding::step::{Arrival, Fact, Step};
 use crate::state::run::Run;
-
-/// The most events that are searched for a leader's last message.
-const LOOK_BACK: usize = 20_000;
 
 #[derive(Default)]
 pub(super) struct Record {
@@ -21,14 +20,13 @@ pub(super) struct Record {
     /// The length of the trace that has been read.
     seen: usize,
     pub(super) leader: Option<NodeId>,
-    /// The takeover of that leader, if it is part of the story.
-    took_over: Time,
+
     /// One for each event, before repeats are grouped.
     pub(super) steps: Vec<Step>,
     pub(super) campaigns: Campaigns,
     /// The round of that leader, unless a later round has ended.
     pub(super) winning_round: Option<Rc<Round>>,
-    timed_out: Nodes,
+
     /// Whether a candidate has lost a round since the last change or takeover. A minority loses rounds forever.
     has_lost_round: bool,
     /// The change that ended such a series. The round that was under way then is only its last one.
@@ -90,16 +88,7 @@ impl Record {
             }
             EventKind::Noted { node, note } => match run.roles.note(note)? {
                 NoteRole::Suspected => self.time_out(run, node, id),
-                NoteRole::TookOver => {
-                    (self.leader, self.timed_out) = (run.leader_word().map(|_| node), Nodes::default());
-                    (self.has_lost_round, self.took_over) = (false, event.at);
-                    let is_forced = matches!(cause(run, event), Some(EventKind::Acted { .. }));
-                    // A thinned trace has no messages to count.
-                    let round =
-                        self.campaigns.finish(node).filter(|one| !is_forced && one.campaigns[0].votes() > 1);
-                    self.winning_round = round.map(Rc::new);
-                    Some((node, Fact::TookOver(self.winning_round.clone())))
-                }
+                NoteRole::TookOver => Some((node, self.take_over(run, node, id, event))),
                 NoteRole::BecameCandidate | NoteRole::RepairedAfterRead => None,
                 role => Some((node, Fact::Noted(role, Vec::new()))),
             },
@@ -109,30 +98,39 @@ impl Record {
                 None
             }
             EventKind::Visible { node, op, .. } => {
-                Some((node, Fact::CaughtUp(self.repair(run, event, node, op)?, None)))
+                Some((node, Fact::CaughtUp(self.repair(run, event, node, op)?)))
             }
             _ => None,
         }
     }
 
-    fn time_out(&mut self, run: &Run, node: NodeId, id: EventId) -> Option<(NodeId, Fact)> {
-        let leader = self.leader.filter(|leader| *leader != node && !self.timed_out.contains(node))?;
-        let heard = last_heard(run, node, leader, id.index());
-        let silence =
-            heard.filter(|heard| *heard >= self.took_over).map(|heard| run.time_of(id).since(heard));
-        let knows_leader = silence.is_some() || self.took_over == Time::ZERO;
-        // A backup also suspects other backups.
-        let usual = run.parameter(node, run.session.profile().recovery.silence.first()?)?;
-        let is_election = run.roles.election_timer.is_some();
-        if !is_election && (!knows_leader || silence.is_some_and(|silence| silence.0 < usual + usual / 4)) {
-            return None;
-        }
-        self.timed_out.insert(node);
-        Some((node, Fact::TimedOut(leader, silence)))
+    fn take_over(&mut self, run: &Run, node: NodeId, id: EventId, event: &Event) -> Fact {
+        (self.leader, self.has_lost_round) = (run.leader_word().map(|_| node), false);
+        let is_promoted = matches!(cause(run, event), Some(EventKind::Acted { .. }));
+        // A thinned trace has no messages to count.
+        let round =
+            self.campaigns.finish(node, id).filter(|one| !is_promoted && one.campaigns[0].votes() > 1);
+        self.winning_round = round.map(Rc::new);
+        let command = Some(event.cause)
+            .filter(|_| is_promoted && self.leader.is_some() && is_command(run, event.cause));
+        command.map_or_else(|| Fact::TookOver(self.winning_round.clone()), Fact::Promoted)
     }
 
-    /// The mechanism by which a node got a write, if a fault had kept that write from it.
-    fn repair(&mut self, run: &Run, event: &Event, node: NodeId, op: OpId) -> Option<Mechanism> {
+    /// `None` for a candidate that tries again, and for a backup that suspects another backup.
+    fn time_out(&self, run: &Run, node: NodeId, id: EventId) -> Option<(NodeId, Fact)> {
+        run.leader_word()?;
+        let silence = run.session.cluster().bases(id).find_map(|basis| match basis {
+            Basis::Silence(silence) if silence.is_leader => Some(Some(silence)),
+            Basis::NoLeader => Some(None),
+            _ => None,
+        })?;
+        let is_first =
+            self.campaigns.of(node).is_some_and(|one| one.since == id && one.start == Some(Start::First));
+        Some((node, Fact::TimedOut { silence, is_first }))
+    }
+
+    /// How a node got a write, if a fault had kept that write from it.
+    fn repair(&mut self, run: &Run, event: &Event, node: NodeId, op: OpId) -> Option<Arrival> {
         let (senders, last) = self.missed.get_mut(node.index()).filter(|(senders, _)| !senders.is_empty())?;
         let EventKind::Delivered { from, label, .. } = cause(run, event)? else { return None };
         let (mechanism, write) = (run.roles.mechanism(label)?, run.operation(op)?);
@@ -140,7 +138,7 @@ impl Record {
             return None;
         }
         *senders = Nodes::default();
-        Some(mechanism)
+        Some(Arrival { mechanism, from: from.node()?, write: None, dropped: Some(*last) })
     }
 }
 
@@ -148,18 +146,13 @@ fn cause(run: &Run, event: &Event) -> Option<EventKind> {
     run.session.cluster().trace().get(event.cause.index()).map(|cause| cause.kind)
 }
 
-/// When a node last got a message from the leader, before the event with this index.
-pub(super) fn last_heard(run: &Run, node: NodeId, leader: NodeId, index: usize) -> Option<Time> {
-    let link: (Endpoint, Endpoint) = (leader.into(), node.into());
-    let is_it = |kind| {
-        matches!(kind, EventKind::Delivered { from, to, label, .. }
-            if (from, to) == link && !matches!(run.roles.message(label), Some(MessageRole::Vote | MessageRole::VoteRequest)))
+/// Whether an action is an operator's command. A restart, for example, can also make a node take over.
+fn is_command(run: &Run, acted: EventId) -> bool {
+    let Some(EventKind::Acted { index }) =
+        run.session.cluster().trace().get(acted.index()).map(|event| event.kind)
+    else {
+        return false;
     };
-    run.session
-        .cluster()
-        .trace()
-        .before(index)
-        .take(LOOK_BACK)
-        .find(|(_, event)| is_it(event.kind))
-        .map(|(_, event)| event.at)
+    let step = run.session.step_of(index).map(|step| &run.session.scenario().script[step].action);
+    matches!(step, Some(StepAction::Command { .. }))
 }

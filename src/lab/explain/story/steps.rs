@@ -4,30 +4,33 @@
 //! on only appends steps.
 
 use netsplit_protocols::profile::recovery::NoteRole;
+use netsplit_scenario::metrics::lost_writes::LostWrite;
 use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::history::Operation;
+use netsplit_sim::history::{CallKind, Operation};
 use netsplit_sim::ids::{ClientId, EventId, Key, NodeId};
+use netsplit_sim::observe::basis::Basis;
 use netsplit_sim::setup::{Failover, Home};
 use netsplit_sim::time::Time;
 
 use super::record::Record;
 use crate::explain::finding::campaigns::Outcome;
-use crate::explain::finding::step::{Fact, Step};
+use crate::explain::finding::step::{Fact, Step, Switch};
 use crate::state::run::Run;
 use crate::state::run::account::incident::ChangeKind;
 use crate::state::run::account::pauses::{Pause, Scope};
 
-/// The most operations that are searched for a client's node before the incident.
-const LOOK_BACK: usize = 2_000;
-
 /// The steps of the record's incidents, with `of_key`, those of a watched key. Of two about one event, the first says more.
 pub(super) fn list(run: &Run, record: &Record, of_key: Vec<Step>) -> Vec<Step> {
     let changes = run.story_incidents(record.start).iter().flat_map(|incident| &incident.changes);
-    let changes: Vec<Step> = changes
+    let mut changes: Vec<Step> = changes
         .filter_map(|(change, kind)| Step::of_change(run, *change, *kind == ChangeKind::Fault))
         .collect();
     let phases = Phases(changes.iter().filter_map(|step| step.event).collect());
-    [changes, of_key, of_nodes(run, record, &phases), of_clients(run, record.start, &phases)].concat()
+    let of_nodes = of_nodes(run, record, &phases);
+    changes.retain(|change| {
+        !of_nodes.iter().any(|step| matches!(step.fact, Fact::Promoted(_)) && step.covers(change))
+    });
+    [changes, of_key, of_nodes, of_clients(run, record.start, &phases)].concat()
 }
 
 /// The events that divide an incident into phases, in order.
@@ -38,6 +41,27 @@ impl Phases {
     fn group<'a, T>(&self, items: &'a [T], event: impl Fn(&T) -> EventId) -> impl Iterator<Item = &'a [T]> {
         let phase = move |item: &T| self.0.partition_point(|start| *start <= event(item));
         items.chunk_by(move |a, b| phase(a) == phase(b))
+    }
+
+    /// The same, but the items of a group also have equal reasons.
+    fn group_by_reason<T: Copy, R: PartialEq>(
+        &self,
+        items: &[T],
+        event: impl Fn(&T) -> EventId,
+        reason: impl Fn(&T) -> R,
+    ) -> Vec<Vec<T>> {
+        let mut groups: Vec<(R, Vec<T>)> = Vec::new();
+        for phase in self.group(items, event) {
+            let first = groups.len();
+            for item in phase {
+                let own = reason(item);
+                match groups[first..].iter_mut().find(|(known, _)| *known == own) {
+                    Some((_, group)) => group.push(*item),
+                    None => groups.push((own, vec![*item])),
+                }
+            }
+        }
+        groups.into_iter().map(|(_, group)| group).collect()
     }
 }
 
@@ -50,13 +74,19 @@ fn of_nodes(run: &Run, record: &Record, phases: &Phases) -> Vec<Step> {
     terms.0.put_in_order();
     let mut add = |phases: &Phases, is_it: &dyn Fn(&Step) -> bool| {
         let all: Vec<&Step> = record.steps.iter().filter(|step| is_it(step)).collect();
-        for group in phases.group(&all, |step| step.event.unwrap_or(EventId::NONE)) {
+        // Each leader steps down for a reason of its own.
+        let own =
+            |step: &&Step| step.node().filter(|_| matches!(step.fact, Fact::Noted(NoteRole::SteppedDown, _)));
+        for group in phases.group_by_reason(&all, |step| step.event.unwrap_or(EventId::NONE), own) {
             let mut nodes: Vec<NodeId> = group.iter().filter_map(|step| step.node()).collect();
             nodes.put_in_order();
             nodes.dedup();
             let fact = match group[0].fact {
                 Fact::Noted(role, _) => Fact::Noted(role, nodes),
-                Fact::TookOver(_) => shard_takeovers(run, group[0], nodes, phases),
+                Fact::TookOver(_) => Fact::TookOverShards(
+                    nodes,
+                    group.iter().filter_map(|step| shard_of(run, step.event?)).collect(),
+                ),
                 // The other nodes time out or catch up later, so the step isn't about them.
                 ref fact => fact.clone(),
             };
@@ -66,7 +96,7 @@ fn of_nodes(run: &Run, record: &Record, phases: &Phases) -> Vec<Step> {
     for outcome in [Outcome::Lost, Outcome::Split] {
         add(&terms, &|step| matches!(&step.fact, Fact::FailedRound(round) if round.outcome == outcome));
     }
-    add(&terms, &|step| matches!(step.fact, Fact::TimedOut(..)));
+    add(&terms, &|step| matches!(step.fact, Fact::TimedOut { .. }));
     let is_noted = |role| move |step: &Step| matches!(step.fact, Fact::Noted(own, _) if own == role);
     if run.shows_shards() {
         add(phases, &Step::is_takeover);
@@ -88,19 +118,12 @@ fn of_nodes(run: &Run, record: &Record, phases: &Phases) -> Vec<Step> {
     steps
 }
 
-/// The trace doesn't say which shard a takeover is for, so this compares the leaders at both ends of the phase.
-fn shard_takeovers(run: &Run, first: &Step, nodes: Vec<NodeId>, phases: &Phases) -> Fact {
-    let next = phases.0.partition_point(|start| Some(*start) <= first.event);
-    let before = |event: &EventId| Time(run.time_of(*event).0.saturating_sub(1));
-    let ends =
-        [before(&phases.0[next.saturating_sub(1)]), phases.0.get(next).map_or(run.session.now(), before)];
-    let shards = run.shards().map(|shards| shards.shards).unwrap_or_default();
-    let has_new_leader = |key: &Key| {
-        let [old, new] = ends.map(|at| run.shard_timeline.state(*key, at).leader);
-        old != new && new.is_some_and(|new| nodes.contains(&new))
-    };
-    let keys = shards.iter().map(|shard| shard.first).filter(has_new_leader).collect();
-    Fact::TookOverShards(nodes, keys)
+/// The first key of the shard that a note is about.
+fn shard_of(run: &Run, note: EventId) -> Option<Key> {
+    run.session
+        .cluster()
+        .bases(note)
+        .find_map(|basis| if let Basis::Shard(key) = basis { Some(key) } else { None })
 }
 
 /// The steps that the clients saw.
@@ -124,8 +147,9 @@ fn of_clients(run: &Run, start: Time, phases: &Phases) -> Vec<Step> {
     let clients = run.frame.clients.iter().filter(|_| !run.is_watched && !run.shows_shards());
     let mut switches: Vec<_> = clients.filter_map(|client| switch(run, client.id, start)).collect();
     switches.put_in_order_by_key(|(request, _)| request.returned_event);
-    for group in phases.group(&switches, |(request, _)| request.returned_event) {
-        let (first, all) = (group[0].0, group.iter().map(|(request, nodes)| (request.client, *nodes)));
+    let reason = |(_, one): &(&Operation, Switch)| (one.old, one.failed.is_some());
+    for group in phases.group_by_reason(&switches, |(request, _)| request.returned_event, reason) {
+        let (first, all) = (group[0].0, group.iter().map(|(_, switch)| *switch));
         steps.push(Step::of_request(run, first, Fact::Switched(first.id, all.collect())));
     }
     // During a pause of the cluster, every client's writes pause.
@@ -138,37 +162,41 @@ fn of_clients(run: &Run, start: Time, phases: &Phases) -> Vec<Step> {
     steps.extend(resumed(&is_own));
     let mut lost: Vec<_> = run.account.damage.all_lost().filter(|(at, _)| *at >= start).copied().collect();
     lost.put_in_order_by_key(|(at, _)| *at);
-    for group in phases.group(&lost, |(at, one)| one.event.max(EventId(run.first_event_from(*at) as u32))) {
+    let known = |(at, one): &(Time, LostWrite)| one.event.max(EventId(run.first_event_from(*at) as u32));
+    for group in phases.group_by_reason(&lost, known, |(_, one)| run.loss_reason(one)) {
         steps.push(Step::of_losses(run, group.iter().map(|(_, one)| *one).collect()));
     }
     steps
 }
 
-/// A client's first success at another node than before the incident, and both nodes.
-fn switch(run: &Run, client: ClientId, start: Time) -> Option<(&Operation, [NodeId; 2])> {
+/// A client's first success at another node, after it has left one in this incident.
+fn switch(run: &Run, client: ClientId, start: Time) -> Option<(&Operation, Switch)> {
     let setup = run.session.setup().clients.get(client.index())?;
+    // The last two change their node without any failure.
     if setup.failover == Failover::Off || setup.caches_map || setup.home == Home::RoundRobin {
         return None;
     }
-    let (all, later) = (&run.session.cluster().history().operations, run.operations_from(start));
-    let node = |one: &Operation| one.node.filter(|_| one.client == client);
-    let old = all[..all.len() - later.len()].iter().rev().take(LOOK_BACK).find_map(node)?;
-    let own = later.iter().filter(|one| one.client == client);
-    let is_elsewhere = |one: &&Operation| one.outcome.is_success() && one.node.is_some_and(|new| new != old);
-    // Writes may go straight to the leader, so it only counts while a request at the old node has had no success.
-    let follows_failure = |one: &&Operation| {
-        let mut earlier = own.clone().take_while(|other| other.id < one.id);
-        earlier.any(|other| {
-            other.node == Some(old)
-                && !(other.outcome.is_success() && other.returned_event < one.returned_event)
-        })
-    };
-    let first = own.clone().filter(is_elsewhere).find(follows_failure)?;
-    let rivals = own
-        .clone()
-        .take_while(|one| one.invoked_event < first.returned_event)
-        .filter(is_elsewhere)
-        .filter(follows_failure);
-    let request = rivals.min_by_key(|one| one.returned_event)?;
-    Some((request, [old, request.node?]))
+    // Reads and writes can go to different nodes.
+    let (mut left, mut first) = ([None; 2], None::<(&Operation, Switch)>);
+    for request in run.operations_from(start).iter().filter(|one| one.client == client) {
+        let earliest = first.map_or(EventId::NONE, |(first, _)| first.returned_event);
+        if first.is_some() && request.invoked_event > earliest {
+            break;
+        }
+        let left = &mut left[usize::from(request.call.kind() == CallKind::Read)];
+        *left = left.or_else(|| {
+            let mut bases = run.session.cluster().bases(request.invoked_event);
+            bases.find_map(|basis| {
+                if let Basis::LeftNode { node, failed } = basis { Some((node, failed)) } else { None }
+            })
+        });
+        if let Some(((old, failed), new)) = left.zip(request.node)
+            && new != old
+            && request.outcome.is_success()
+            && (first.is_none() || request.returned_event < earliest)
+        {
+            first = Some((request, Switch { client, old, new, failed }));
+        }
+    }
+    first
 }

@@ -128,9 +128,9 @@ pub(crate) fn arrows(
         };
         let tile = run.tiles(values, &repair.values[1]).pop().filter(|_| repair.values[1].len() == 1);
         paths.push(([one.from, one.to].map(|end| map.outline(end)), ArrowKind::Replication));
-        let note = arrows
-            .is_empty()
-            .then(|| (path.at(0.5) + (0.0, -26.0), mechanism_name(run, repair.mechanism).to_owned()));
+        let note = arrows.is_empty().then(|| {
+            (path.at(0.5) + (0.0, -26.0), mechanism_name(run, repair.mechanism, repair.from, repair.sent))
+        });
         arrows.push(ValueArrow {
             note,
             is_repair: true,

@@ -58,7 +58,7 @@ pub(super) fn caption(run: &Run) -> Option<Status> {
             let lost = run.operation(one.op)?;
             (
                 Tone::Lost,
-                texts::lost(words.client(lost), words.result(lost), run.loss_reason(&one)),
+                texts::lost(words.client(lost), words.result(lost), run.describe_loss(run.loss_reason(&one))),
                 Some(Subject::LostWrite(one.op)),
             )
         }
@@ -268,7 +268,8 @@ impl Words<'_> {
     fn stale_read(&self, read: &Operation) -> String {
         let (run, client, value) = (self.run, self.client(read), self.result(read));
         if read.is_from_cache() {
-            return texts::stale_cache(client, value, run.describe_miss(&Miss::Cached));
+            let miss = run.why_stale(read.id).map_or(Miss::Cached(None), |(_, miss)| miss);
+            return texts::stale_cache(client, value, run.describe_miss(&miss));
         }
         let missed = run.missed_writes(read, usize::MAX).last();
         let start = match missed {

@@ -12,7 +12,8 @@ use super::merge::state_text;
 use super::news::{News, is_write, latest, news, old_replicas, requests};
 use super::{Watch, texts, values};
 use crate::explain::finding::lines::{mechanism_name, whose};
-use crate::explain::finding::step::{Fact, Step};
+use crate::explain::finding::step::{Arrival, Fact, Step};
+use crate::explain::finding::texts::log_of_role;
 use crate::results::status::Status;
 use crate::state::run::Run;
 use crate::state::run::account::incident::ChangeKind;
@@ -75,6 +76,9 @@ impl Watch {
         let (healed, phase) =
             (repairs.last().copied(), |at: Time| repairs.partition_point(|repair| *repair <= at));
         let writer = |held: &[Held]| run.versions.writer(values.history.key, held.last()?.value?);
+        let caught_up = |mechanism, from, held: &[Held]| {
+            Fact::CaughtUp(Arrival { mechanism, from, write: writer(held), dropped: None })
+        };
         let recovery = |mark: &Mark| {
             let fact = match &mark.change {
                 Change::Replaced(op) => Fact::Replaced(*op),
@@ -82,8 +86,8 @@ impl Watch {
                     words.node(mark.node),
                     state_text(run, values, &repair.values[2]),
                 )),
-                Change::Repaired(repair) => Fact::CaughtUp(repair.mechanism, writer(&repair.values[2])),
-                Change::RepairedItself(held) => Fact::CaughtUp(Mechanism::ReadRepair, writer(held)),
+                Change::Repaired(repair) => caught_up(repair.mechanism, repair.from, &repair.values[2]),
+                Change::RepairedItself(held) => caught_up(Mechanism::ReadRepair, mark.node, held),
                 _ => return None,
             };
             Some(step(mark, fact))
@@ -101,7 +105,10 @@ impl Watch {
         let in_flight = || {
             let (mark, repair) =
                 self.repairs(run).find(|(mark, repair)| (repair.sent..mark.at).contains(&now))?;
-            Some(texts::is_catching_up(words.node(mark.node), mechanism_name(run, repair.mechanism)))
+            Some(texts::is_catching_up(
+                words.node(mark.node),
+                mechanism_name(run, repair.mechanism, repair.from, repair.sent),
+            ))
         };
         let stale = || {
             let is_missed = latest(run, values)[0].is_some_and(|write| Some(write.invoked) < healed);
@@ -128,13 +135,9 @@ impl Watch {
                 .filter(|mark| mark.event > last.invoked_event && mark.at >= run.last_change())
         };
         let of_repair = |mark: &Mark| match &mark.change {
-            &Change::Replaced(op) if mark.at <= now && !is_confirmed(run.session.cluster(), op) => {
-                Some(texts::never_committed(
-                    whose(run, op)?,
-                    mechanism_name(run, Mechanism::Log),
-                    words.node(mark.node),
-                ))
-            }
+            &Change::Replaced(op) if mark.at <= now && !is_confirmed(run.session.cluster(), op) => Some(
+                texts::never_committed(whose(run, op)?, log_of_role(run.role_word()), words.node(mark.node)),
+            ),
             Change::Repaired(repair) if repair.sent <= now => Some(words.repair(mark, repair)),
             _ => None,
         };
@@ -156,7 +159,10 @@ impl Words<'_> {
     fn repair(&self, mark: &Mark, repair: &Repair) -> String {
         let (node, from, has_arrived) =
             (self.node(mark.node), self.node(repair.from), mark.at <= self.run.session.now());
-        let (mechanism, value) = (mechanism_name(self.run, repair.mechanism), self.list(&repair.values[2]));
+        let (mechanism, value) = (
+            mechanism_name(self.run, repair.mechanism, repair.from, repair.sent),
+            self.list(&repair.values[2]),
+        );
         if self.merges(repair) {
             let rule = if self.values.history.content == Content::Set {
                 texts::SET_RULE

@@ -37,7 +37,7 @@ pub(super) fn explain_loss(run: &Run, op: OpId, lost: Option<LostWrite>) -> Opti
     bars.extend(lost.map(|lost| Bar::new(Step::of_losses(run, vec![lost]), Look::Lost)));
     let says = match run.failover(write, lost.as_ref(), &run.takeovers()) {
         Some(failover @ Failover { old, new, at, .. }) => {
-            let (applied, role) = (run.origin(write)?.0, run.leader_word().unwrap_or(texts::PRIMARY));
+            let (applied, role) = (run.origin(write)?.0, run.role_word());
             let fault = |from, to| Faults::during(run, from, to).between(old.into(), new.into());
             if fault(applied, applied).is_some() {
                 bars[0].step = Step::of_request(run, write, Fact::AcknowledgedAlone(op, new)).on(old);
@@ -57,7 +57,7 @@ pub(super) fn explain_loss(run: &Run, op: OpId, lost: Option<LostWrite>) -> Opti
         }
         None => {
             bars.extend(lost.and_then(|lost| fault_behind(run, &lost)));
-            lost.map(|lost| texts::sentence(run.loss_reason(&lost))).unwrap_or_default()
+            lost.map(|lost| texts::sentence(run.describe_loss(run.loss_reason(&lost)))).unwrap_or_default()
         }
     };
     Some(Finding { title, bars, says, ..violation_of(Promise::NoLostWrites) })

@@ -10,7 +10,7 @@ use crate::explain::finding::Finding;
 use crate::explain::finding::bars::{Bar, Look};
 use crate::explain::finding::step::{Fact, Step};
 use crate::state::run::Run;
-use crate::state::run::causes::faults::Fault;
+use crate::state::run::causes::fault::Fault;
 use crate::state::run::causes::faults::Faults;
 use crate::units;
 
@@ -76,7 +76,7 @@ fn shard_faults(run: &Run, members: &[NodeId], state: &State) -> Vec<Fault> {
     let (faults, mut found) = (Faults::now(run), Vec::<Fault>::new());
     for [a, b] in run.shard_links(members, state).into_iter().filter(|[a, b]| !run.reaches(*a, *b)) {
         let is_new =
-            |fault: &Fault| found.len() < FAULTS && found.iter().all(|known| known.text != fault.text);
+            |fault: &Fault| found.len() < FAULTS && found.iter().all(|known| known.kind != fault.kind);
         let fault = faults.between(a, b).filter(is_new);
         found.extend(fault);
     }

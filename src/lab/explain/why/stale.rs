@@ -30,6 +30,19 @@ pub(super) fn explain_stale_read(run: &Run, op: OpId, necessity: &Necessity) -> 
             ..finding
         });
     }
+    let (write, is_proof) = missed_write(run, read)?;
+    let (client, finding) = (run.names.client(read.client), explain_missed(run, write, read, necessity)?);
+    Some(match is_proof {
+        true => Finding {
+            title: texts::is_violated(texts::LINEARIZABILITY_TITLE, texts::read_stale(client)),
+            ..finding
+        },
+        false => Finding { title: texts::stale(client), terms: texts::NO_PROOF.to_owned(), ..finding },
+    })
+}
+
+/// The write by which a stale read is explained, and whether missing it violates linearizability.
+pub(super) fn missed_write<'a>(run: &'a Run, read: &'a Operation) -> Option<(&'a Operation, bool)> {
     // Linearizability leaves the order of overlapping writes open. So the read violates it only if it misses a write
     // that began after the write of its own value had ended.
     let operations = &run.session.cluster().history().operations;
@@ -44,15 +57,7 @@ pub(super) fn explain_stale_read(run: &Run, op: OpId, necessity: &Necessity) -> 
         _ => false,
     };
     let proof = run.missed_writes(read, usize::MAX).find(is_proof);
-    let write = proof.or_else(|| run.missed_writes(read, usize::MAX).next())?;
-    let (client, finding) = (run.names.client(read.client), explain_missed(run, write, read, necessity)?);
-    Some(match proof {
-        Some(_) => Finding {
-            title: texts::is_violated(texts::LINEARIZABILITY_TITLE, texts::read_stale(client)),
-            ..finding
-        },
-        None => Finding { title: texts::stale(client), terms: texts::NO_PROOF.to_owned(), ..finding },
-    })
+    Some((proof.or_else(|| run.missed_writes(read, usize::MAX).next())?, proof.is_some()))
 }
 
 /// Its title lacks the guarantee.
@@ -92,7 +97,7 @@ pub(super) fn explain_missed(
                 .into_iter()
                 .flatten()
                 .collect();
-            let mut bars = Vec::from_iter(miss.as_ref().and_then(|miss| bar_of(run, write, read, miss)));
+            let mut bars = miss.as_ref().map_or_else(Vec::new, |miss| bars_of(run, write, read, miss));
             bars.push(Bar::of_request(run, write, Look::Plain));
             Finding { bars, says: sentences.join(" "), ..Finding::default() }
         }
@@ -127,26 +132,27 @@ pub(super) fn explain_overwrite(run: &Run, overwrite: Overwrite, necessity: &Nec
 /// The replays overrule the trace. A message that was lost is no cause if the anomaly also happens without any fault, and lag is
 /// none if it needs one.
 fn proven_miss(run: &Run, write: &Operation, later: &Operation, necessity: &Necessity) -> Option<Miss> {
-    Some(match run.miss(write, later)? {
-        Miss::Dropped([_, node], ..) if *necessity == Necessity::Anyway => Miss::Lacking(node),
-        Miss::Lag(node) if !necessity.blamed().is_empty() => Miss::Lacking(node),
-        miss => miss,
-    })
+    fn checked(miss: Miss, necessity: &Necessity) -> Miss {
+        match miss {
+            Miss::Cached(Some(earlier)) => Miss::Cached(Some(Box::new(checked(*earlier, necessity)))),
+            Miss::Dropped([_, node], ..) if *necessity == Necessity::Anyway => Miss::Lacking(node),
+            Miss::Lag(node) if !necessity.blamed().is_empty() => Miss::Lacking(node),
+            miss => miss,
+        }
+    }
+    Some(checked(run.miss(write, later)?, necessity))
+}
+
+/// A cached read also has the bar of the read that filled the cache, and the reason why that one was stale.
+fn bars_of(run: &Run, write: &Operation, read: &Operation, miss: &Miss) -> Vec<Bar> {
+    let Miss::Cached(earlier) = miss else { return Vec::from_iter(bar_of(run, write, read, miss)) };
+    let source = run.session.cluster().cache_source(read).filter(|one| one.call.kind() == CallKind::Read);
+    let cause = source.zip(earlier.as_deref()).and_then(|(source, miss)| bar_of(run, write, source, miss));
+    cause.into_iter().chain(source.map(|source| Bar::of_request(run, source, Look::Plain))).collect()
 }
 
 fn bar_of(run: &Run, write: &Operation, later: &Operation, miss: &Miss) -> Option<Bar> {
     match *miss {
-        // The read that filled the cache.
-        Miss::Cached => {
-            let mut earlier = run.session.cluster().history().operations[..later.id.index()].iter();
-            let is_source = |one: &&Operation| {
-                (one.client, one.call, one.outcome) == (later.client, later.call, later.outcome)
-                    && one.call.kind() == CallKind::Read
-                    && !one.is_from_cache()
-                    && one.returned_event < later.invoked_event
-            };
-            earlier.rfind(is_source).map(|read| Bar::of_request(run, read, Look::Plain))
-        }
         Miss::Failover(ref one) => Bar::of_takeover(run, one.new, one.at),
         Miss::Deposed([_, new], at) => Bar::of_takeover(run, new, at),
         Miss::Dropped([from, to], at, why) => {
@@ -163,6 +169,6 @@ fn bar_of(run: &Run, write: &Operation, later: &Operation, miss: &Miss) -> Optio
             let step = Step::new(run, later.invoked_event, Fact::Lag(write.id)).on(node);
             later.returned.map(|to| Bar { from: write.invoked, to, ..Bar::new(step, Look::Lag) })
         }
-        Miss::Lost(_) | Miss::Wiped(_) | Miss::Lacking(_) => None,
+        Miss::Cached(_) | Miss::Lost(_) | Miss::Wiped(_) | Miss::Lacking(_) => None,
     }
 }

@@ -9,6 +9,7 @@ use netsplit_sim::history::{CallKind, Operation};
 
 use netsplit_sim::time::{Span, Time};
 
+use super::stale::missed_write;
 use crate::state::run::causes::Subject;
 use crate::state::run::causes::unserved::is_unserved;
 use crate::state::run::values::Wanted;
@@ -26,6 +27,8 @@ pub(super) struct Symptom {
     subject: Subject,
     /// The request in the original run. `None` for a violation.
     request: Option<Operation>,
+    /// The write by which a stale read is explained.
+    missed: Option<Operation>,
     was_forged: bool,
 }
 
@@ -39,10 +42,12 @@ impl Symptom {
             Subject::Violation(_) | Subject::Shard(_) => None,
         };
         let was_forged = request.is_some_and(|read| is_forged(run.session.cluster().history(), &read));
-        Self { subject, request, was_forged }
+        let stale = request.as_ref().filter(|_| matches!(subject, Subject::StaleRead(_)));
+        let missed = stale.and_then(|read| Some(*missed_write(run, read)?.0));
+        Self { subject, request, missed, was_forged }
     }
 
-    /// Plays a scenario up to an instant. Returns `None` if it is invalid, or if it needs more events than the budget has left.
+    /// Plays a scenario up to an instant. Returns `None` if it is invalid, needs more events than the budget has left, or proves nothing.
     pub(super) fn appears_in(self, mut scenario: Scenario, until: Time, budget: &mut u64) -> Option<bool> {
         scenario.script.retain(|step| step.at <= until);
         let mut session = Session::new(scenario).ok()?;
@@ -77,8 +82,8 @@ impl Symptom {
             Subject::StaleRead(_) if is_forged(session.cluster().history(), &request) => true,
             Subject::StaleRead(_) => {
                 let requests = session.requests(Window { from: request.invoked, to: now });
-                !self.was_forged
-                    && requests.iter().any(|read| read.op == op && read.versions_behind > Some(0))
+                let is_stale = requests.iter().any(|read| read.op == op && read.versions_behind > Some(0));
+                !self.was_forged && is_stale && self.misses_the_same_write(session, &request)?
             }
             Subject::OverwrittenWrite(_) => session.lost_writes().overwritten.iter().any(|one| one.op == op),
             Subject::LostWrite(_) if session.lost_writes().discarded.iter().any(|one| one.op == op) => true,
@@ -89,6 +94,15 @@ impl Symptom {
             }
             Subject::Unserved(_) | Subject::Violation(_) | Subject::Shard(_) => is_unserved(&request, now),
         })
+    }
+
+    /// `None` if the replay's stale read is of another key, so that it says nothing about the original one.
+    fn misses_the_same_write(self, session: Session, read: &Operation) -> Option<bool> {
+        let Some(missed) = self.missed else { return Some(true) };
+        let write = counterpart(&session, &missed).filter(|write| write.call.key() == missed.call.key())?.id;
+        let run = Run::of(session);
+        (read.call.key() == missed.call.key())
+            .then(|| run.missed_writes(read, usize::MAX).any(|one| one.id == write))
     }
 }
 

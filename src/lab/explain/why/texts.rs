@@ -2,8 +2,6 @@
 
 use netsplit_texts::texts;
 
-pub(crate) use crate::texts::PRIMARY;
-
 texts! {
     WRITE = "write";
     SALE = "sale";

@@ -7,7 +7,7 @@ use super::texts;
 use crate::explain::finding::Finding;
 use crate::explain::finding::bars::{Bar, Look};
 use crate::state::run::Run;
-use crate::state::run::causes::faults::Fault;
+use crate::state::run::causes::fault::{Fault, FaultKind};
 use crate::units;
 
 /// The bars and the sentence. `None` unless `later` lost to `earlier` by its timestamp.
@@ -28,8 +28,9 @@ pub(super) fn explain_inversion(run: &Run, earlier: &Operation, later: &Operatio
         let at = write.returned?;
         let (from, ahead_ns, drift_ppm) = run.clock_setting(node, at);
         let is_cause = ahead_ns.signum() == sign || i64::from(drift_ppm.signum()) == sign;
-        if let Some(text) = run.describe_clock(node, at).filter(|_| is_cause) {
-            bars.push(Bar::of_fault(run, Fault { from, to: Time::MAX, text, place: Some([node.into(); 2]) }));
+        if is_cause {
+            let kind = FaultKind::Clock(node, at);
+            bars.push(Bar::of_fault(run, Fault { from, to: Time::MAX, kind, place: Some([node.into(); 2]) }));
             says += &texts::stamped_by(run.place_name(node.into()), name(write));
         }
     }

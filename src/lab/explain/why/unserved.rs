@@ -16,7 +16,7 @@ use crate::explain::finding::bars::{Bar, Look};
 use crate::explain::finding::evidence::Necessity;
 use crate::state::run::Run;
 use crate::state::run::causes::cause::Cause;
-use crate::state::run::causes::clauses::as_clause;
+
 use crate::state::run::causes::unserved::Evidence;
 use crate::{describe, units};
 
@@ -75,7 +75,7 @@ pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Op
                 if pause.is_none_or(|pause| pause.to > run.session.now()) {
                     // The reason already says where the request stopped, and names the pause.
                     sentences.drain(..sentences.len().saturating_sub(usize::from(pause.is_none())));
-                    sentences.insert(0, texts::not_served_because(as_clause(&run.clauses(&obstacle.causes))));
+                    sentences.insert(0, texts::not_served_because(run.clauses(&obstacle.causes)));
                 }
                 finding.causes = obstacle.causes;
             }

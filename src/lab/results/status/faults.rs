@@ -7,16 +7,17 @@ use netsplit_scenario::request_trace::Spent;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{LinkFrame, Status as NodeStatus};
 use netsplit_sim::history::Operation;
-use netsplit_sim::ids::NodeId;
+use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::time::{Span, Time};
 
+use super::claim::{Claim, Link};
 use super::result::serves_everyone;
 use super::{Status, Tone, texts};
 use crate::state::run::Run;
 use crate::state::run::account::incident::STEADY;
 use crate::state::run::causes::Subject;
 use crate::state::run::causes::cause::{Cause, merged};
-use crate::state::run::causes::clauses::as_clause;
+
 use crate::state::run::causes::faults::Faults;
 use crate::state::run::causes::unserved::{is_stalled, is_unserved};
 use crate::units;
@@ -25,16 +26,20 @@ use crate::units;
 const EXAMINED: (usize, usize) = (8, 500);
 const TRACED_WRITES: usize = 16;
 
-/// Every active fault, or else the crashes. [`Status::with_other_crashes`] adds those.
-pub(super) fn active_faults(run: &Run, faults: &Faults<'_>) -> Vec<Cause> {
+/// The map doesn't show a client's links to other nodes than its own, so their cuts count only if they may do harm.
+pub(super) fn noticeable_cuts(run: &Run) -> impl Iterator<Item = [Endpoint; 2]> {
     let is_idle = |link: &LinkFrame| {
         let home = link.b.client().map(|client| run.frame.clients[client.index()].home);
         home.is_some_and(|home| run.reaches(home.into(), link.b))
     };
-    // The map doesn't show a client's links to other nodes than its own, so they are named only if they may do harm.
     let is_served = serves_everyone(run);
-    let cuts = run.cut_links().filter(|link| !(is_served && is_idle(link))).map(|link| [link.a, link.b]);
-    let cuts = Some(cuts.collect::<Vec<_>>()).filter(|cuts| !cuts.is_empty()).map(Cause::Cuts);
+    run.cut_links().filter(move |link| !(is_served && is_idle(link))).map(|link| [link.a, link.b])
+}
+
+/// Every active fault, or else the crashes. [`Status::with_other_crashes`] adds those.
+pub(super) fn active_faults(run: &Run, faults: &Faults<'_>) -> Vec<Cause> {
+    let cuts =
+        Some(noticeable_cuts(run).collect::<Vec<_>>()).filter(|cuts| !cuts.is_empty()).map(Cause::Cuts);
     let causes: Vec<Cause> =
         cuts.into_iter().chain(faults.pauses_and_degradations().map(Cause::Fault)).collect();
     let down = crashed_nodes(run);
@@ -44,7 +49,7 @@ pub(super) fn active_faults(run: &Run, faults: &Faults<'_>) -> Vec<Cause> {
 /// `None` if there is no fault.
 pub(super) fn under_fault(run: &Run, faults: &Faults<'_>) -> Option<Status> {
     let (causes, down) = (active_faults(run, faults), crashed_nodes(run));
-    let (first, name) = (causes.first()?, run.clauses(&causes));
+    let (first, name) = (causes.first()?, run.opening_clauses(&causes));
     let plainly = |text: String| Status::new(Tone::Plain, text).because(causes.clone());
     let to_endpoints = |nodes: &[NodeId]| nodes.iter().map(|node| (*node).into()).collect();
     let (account, now) = (&run.account, run.session.now());
@@ -74,30 +79,33 @@ pub(super) fn under_fault(run: &Run, faults: &Faults<'_>) -> Option<Status> {
     let cut_off = reads
         .clone()
         .find(|read| read.node.is_some_and(|node| missing.contains(&node) && !down.contains(&node)));
-    let stale = |text: String, read: &Operation| {
-        Status::new(Tone::Stale, text).about(Some(Subject::StaleRead(read.id)))
+    let stale = |link, causes, read: &Operation| {
+        Claim::Stale(link).status(run, causes).about(Some(Subject::StaleRead(read.id)))
     };
     let commits = account.clients.iter().any(|client| client.writes.has_successes());
     let status = match (across, cut_off.zip(leader), reads.next(), leader) {
         (Some((read, cause)), ..) if down.is_empty() && causes.len() == 1 => {
-            stale(texts::STALE_BUT_AVAILABLE.to_owned(), read).because([cause])
+            Status { text: texts::STALE_BUT_AVAILABLE.to_owned(), ..stale(Link::Because, vec![cause], read) }
         }
-        (Some((read, cause)), ..) => stale(texts::STALE_IN_PARTITION.to_owned(), read).because([cause]),
+        (Some((read, cause)), ..) => stale(Link::Because, vec![cause], read),
         (_, Some((read, (leader, role))), ..) => {
             let cause = Cause::Unreachable {
                 from: to_endpoints(&missing),
                 to: vec![leader.into()],
                 role: Some(role),
             };
-            stale(texts::stale_because(run.clause(&cause)), read).because([cause])
+            stale(Link::Because, vec![cause], read)
         }
-        (_, _, Some(read), _) => stale(texts::stale_during(as_clause(&name)), read).because(causes.clone()),
+        (_, _, Some(read), _) => stale(Link::While, causes.clone(), read),
         (.., Some((leader, role))) if commits && took_over(run, faults).is_some() => {
             // A crash is the likeliest reason for a takeover, so it isn't left for an aside.
             let crashes = (!down.is_empty()).then(|| Cause::Down(down.clone()));
             let causes = merged(crashes.into_iter().chain(causes.clone()));
-            Status::new(Tone::Plain, texts::failed_over(run.clauses(&causes), run.node_name(leader), role))
-                .because(causes.into_iter().chain([Cause::TookOver(leader)]))
+            Status::new(
+                Tone::Plain,
+                texts::failed_over(run.opening_clauses(&causes), run.node_name(leader), role),
+            )
+            .because(causes.into_iter().chain([Cause::TookOver(leader)]))
         }
         (.., Some((leader, role))) if commits && !missing.is_empty() => {
             let text = texts::leader_commits_without(
@@ -118,7 +126,7 @@ pub(super) fn under_fault(run: &Run, faults: &Faults<'_>) -> Option<Status> {
                 && matches!(causes[..], [Cause::Cuts(_)])
                 && (run.cut_links().all(|link| link.b.node().is_some()) || serves_everyone(run)) =>
         {
-            let is_one = matches!(first, Cause::Cuts(links) if faults.cut_names(links).len() == 1);
+            let is_one = matches!(first, Cause::Cuts(links) if faults.cuts_of(links).len() == 1);
             plainly(texts::link_is_unused(
                 &name,
                 role,
@@ -165,13 +173,17 @@ fn cost_of_slow_node(run: &Run, causes: &[Cause]) -> Option<Status> {
     let delayed = waits.iter().filter(|wait| **wait > 0).count();
     let Some(mean) = waits.iter().sum::<u64>().checked_div(delayed as u64) else {
         return (!waits.is_empty()).then(|| {
-            Status::new(Tone::Plain, texts::slow_without_cost(&fault.text)).because(causes.to_vec())
+            Status::new(Tone::Plain, texts::slow_without_cost(run.fault_sentence(&fault.kind)))
+                .because(causes.to_vec())
         });
     };
     let which = if delayed == waits.len() { texts::WRITES_WAIT } else { texts::SOME_WRITES_WAIT };
     Some(
-        Status::new(Tone::Latency, texts::slow_with_cost(&fault.text, which, units::span(Span(mean))))
-            .because(causes.to_vec()),
+        Status::new(
+            Tone::Latency,
+            texts::slow_with_cost(run.fault_sentence(&fault.kind), which, units::span(Span(mean))),
+        )
+        .because(causes.to_vec()),
     )
 }
 

@@ -7,13 +7,13 @@ use super::faults::unreachable_from;
 use super::{Status, Tone, texts};
 use crate::state::run::Run;
 use crate::state::run::causes::cause::Cause;
-use crate::state::run::causes::clauses::in_brackets;
+use crate::state::run::causes::clauses::without_brackets;
 use crate::state::run::causes::faults::Faults;
 use crate::units;
 
 pub(super) fn without_leader(run: &Run, why: Leaderless, faults: &Faults<'_>) -> Status {
     let mut causes = Vec::new();
-    let (name, role) = (|node: NodeId| run.node_name(node), run.leader_word().unwrap_or(texts::PRIMARY));
+    let (name, role) = (|node: NodeId| run.node_name(node), run.role_word());
     let voters = run.voters();
     let missing = |leader: NodeId| {
         let mut nodes = unreachable_from(run, leader);
@@ -36,7 +36,8 @@ pub(super) fn without_leader(run: &Run, why: Leaderless, faults: &Faults<'_>) ->
         }
         Leaderless::NoMajority { needed, members, .. } => {
             causes = faults.among(&voters);
-            let because = (!causes.is_empty()).then(|| texts::because(in_brackets(&run.clauses(&causes))));
+            let because =
+                (!causes.is_empty()).then(|| texts::because(without_brackets(&run.clauses(&causes))));
             texts::no_majority(role, needed, members, because.unwrap_or_default())
         }
         Leaderless::OldLog { node, newer } => texts::old_log(name(node), name(newer)),

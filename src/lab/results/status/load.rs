@@ -8,6 +8,7 @@ use netsplit_shards::load::bottleneck::Cause;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::NodeId;
 
+use super::claim::Claim;
 use super::sharding_code::SHARDING;
 use super::{Status, Tone, texts};
 use crate::results::meters::throughput;
@@ -47,7 +48,9 @@ pub(super) fn status(run: &mut Run, other: Option<&Status>) -> Option<Status> {
     match SHARDING.get() {
         Some(code) => (code.explain_load)(run, other),
         // Until the analysis has loaded, the other sentences would blame something else.
-        None => run.has_overloaded_node().then(|| Status::new(Tone::Failed, texts::A_NODE_IS_OVERLOADED)),
+        None => run
+            .has_overloaded_node()
+            .then(|| Status::new(Tone::Failed, texts::A_NODE_IS_OVERLOADED).claiming(Claim::Outage)),
     }
 }
 
@@ -73,10 +76,10 @@ pub(super) fn explain(run: &mut Run, other: Option<&Status>) -> Option<Status> {
             (Tone::Failed, texts::didnt_help(change, reason), overload.advice.clone())
         }
         // The black button tries shards and more nodes. “Why?” still has the advice.
-        _ if overload.needs_scaling() => (Tone::Failed, limit(run, &overload), String::new()),
+        _ if overload.needs_scaling => (Tone::Failed, limit(run, &overload), String::new()),
         _ => (Tone::Failed, limit(run, &overload), overload.advice.clone()),
     };
-    Some(Status { detail, why, ..Status::new(tone, text) })
+    Some(Status { detail, why, ..Status::new(tone, text).claiming(Claim::Outage) })
 }
 
 fn limit(run: &Run, Overload { bottleneck, reason, .. }: &Overload<'_>) -> String {

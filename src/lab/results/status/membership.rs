@@ -25,7 +25,7 @@ pub(super) fn sentence(run: &Run) -> Option<String> {
         return refusal(run);
     };
     let (node, has_leaders) = (change.node, run.session.profile().coordinator != Coordinator::AnyReplica);
-    let (name, role) = (run.node_name(node), run.leader_word().unwrap_or(texts::PRIMARY));
+    let (name, role) = (run.node_name(node), run.role_word());
     let is_up = |one: NodeId| run.frame.nodes[one.index()].status == Up;
     let reaches =
         |other: NodeId| other != node && is_up(other) && run.is_connected(node.into(), other.into());

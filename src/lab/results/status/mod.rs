@@ -1,5 +1,6 @@
 //! The headline, or the line under the map: the account's worst consequence with its cause, and a second line for the next one.
 
+pub mod claim;
 pub(crate) mod damage;
 mod faults;
 pub mod health;
@@ -24,6 +25,7 @@ use netsplit_scenario::model::Lock;
 use netsplit_shards::load::capacity::is_bounded;
 use netsplit_sim::time::Time;
 
+use self::claim::{Claim, Link};
 use self::sharding_code::SHARDING;
 use self::steady::Context;
 use crate::design::setup::headline::note;
@@ -61,6 +63,9 @@ pub struct Status {
     pub text: String,
     /// A second, quieter line, with the same markup. Narrow screens leave it out.
     pub detail: String,
+    /// The values that `text` and `detail` state. A sentence about a healthy cluster has none.
+    pub claim: Option<Claim>,
+    pub asides: Vec<Claim>,
     pub tone: Tone,
     /// The subject of the “Why?” button.
     pub why: Option<Subject>,
@@ -86,10 +91,35 @@ impl Status {
         self.and(sentence).and(&detail)
     }
 
+    fn claiming(self, claim: Claim) -> Self {
+        Self { claim: Some(claim), ..self }
+    }
+
+    /// Adds a claim to the second line.
+    fn and_claim(mut self, run: &Run, claim: Option<Claim>) -> Self {
+        let sentence = claim.as_ref().map(|claim| claim.sentence(run, &[]));
+        self.asides.extend(claim);
+        self.and(&sentence.unwrap_or_default())
+    }
+
+    /// Continues the second line with that of another status.
+    pub(crate) fn and_detail(mut self, other: Self) -> Self {
+        self.asides.extend(other.asides);
+        self.and(&other.detail)
+    }
+
+    /// Starts the second line with that of another status.
+    fn after_detail(mut self, other: Self) -> Self {
+        self.asides.splice(..0, other.asides);
+        self.after(&other.detail)
+    }
+
     /// Puts a milder status into the second line.
-    fn over(self, other: Option<Self>) -> Self {
-        let Self { text, detail, why, .. } = other.unwrap_or_default();
-        Self { why: self.why.or(why), ..self.and(&plain(&text)).and(&detail) }
+    fn over(mut self, other: Option<Self>) -> Self {
+        let mut other = other.unwrap_or_default();
+        self.asides.extend(other.claim.take());
+        self.why = self.why.or(other.why);
+        self.and(&plain(&other.text)).and_detail(other)
     }
 
     fn because(self, causes: impl IntoIterator<Item = Cause>) -> Self {
@@ -137,10 +167,12 @@ pub(crate) fn status(
         return Some(Status::new(Tone::Plain, text).about(why));
     }
     let status = match damage {
-        Some(damage) => with_present(damage, unserved::problem(run).map(|(problem, _)| problem), present),
+        Some(damage) => {
+            with_present(damage, unserved::problem(run).map(|(problem, _)| problem.clause(run)), present)
+        }
         None => present,
     };
-    Some(status.after(&damage::other_losses(run)))
+    Some(status.after_detail(damage::other_losses(run)))
 }
 
 /// The caption of a watched key comes second if an incident has lost other writes.
@@ -175,8 +207,9 @@ fn present(workspace: &mut Workspace, side: Side, map: &MapState, election: Opti
         (unserved::problem(run), run.account.stale.last().copied().map(Subject::StaleRead));
     let why = problem.as_ref().map(|(_, requests)| Subject::Unserved(requests[0])).or(stale);
     let others = unserved::others(run);
-    let who = problem.map(|(problem, _)| format!("{} {others}", texts::problem_alone(problem)));
-    let who = who.unwrap_or_default().trim_end().to_owned();
+    let who =
+        Status::default().and_claim(run, problem.map(|(problem, _)| Claim::Unserved(problem, Link::Alone)));
+    let who = who.and_claim(run, others.clone());
     let two_leaders = leaders::two_leaders(run).map(|status| status.about(why));
     let leaderless = run.frame.leaderless.map(|cause| {
         // Every Raft cluster starts with an election.
@@ -186,7 +219,10 @@ fn present(workspace: &mut Workspace, side: Side, map: &MapState, election: Opti
         Status { tone, why, ..status }.because([Cause::Leaderless(cause)])
     });
     // An outage is known before any request is overdue, and it says more than the fate of a single request.
-    let outage = code.and_then(|code| (code.outage)(run)).or(leaderless).map(|outage| outage.after(&who));
+    let outage = code
+        .and_then(|code| (code.outage)(run))
+        .or(leaderless)
+        .map(|outage| outage.claiming(Claim::Outage).after_detail(who.clone()));
     let is_urgent = outage.is_some() || worst == Consequence::Unserved;
     let at_risk = || code.and_then(|code| (code.at_risk)(run));
     let trouble = outage.or_else(|| match worst {
@@ -195,7 +231,7 @@ fn present(workspace: &mut Workspace, side: Side, map: &MapState, election: Opti
             let moves = || code.and_then(|code| (code.moves)(run));
             Some(
                 unserved::status(run, &faults)?
-                    .and(&others)
+                    .and_claim(run, others)
                     .over(two_leaders.or_else(at_risk).or_else(moves)),
             )
         }
@@ -207,7 +243,7 @@ fn present(workspace: &mut Workspace, side: Side, map: &MapState, election: Opti
         .is_about_load()
         .then(|| load::status(&mut workspace.runs[side], trouble.as_ref()))
         .flatten();
-    let trouble = load.map(|load| load.and(&who)).or(trouble);
+    let trouble = load.map(|load| load.and_detail(who)).or(trouble);
     match (trouble, joining) {
         (Some(trouble), joining) if is_urgent => trouble.over(joining),
         (trouble, Some(joining)) => joining.over(trouble),
@@ -282,5 +318,5 @@ pub fn note_applies(workspace: &Workspace) -> bool {
 
 /// Whether the result column offers to heal every link.
 pub fn can_heal(run: &Run) -> bool {
-    !run.is_locked(Lock::Faults) && run.cut_links().next().is_some()
+    !run.is_locked(Lock::Faults) && faults::noticeable_cuts(run).next().is_some()
 }

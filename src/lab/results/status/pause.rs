@@ -1,7 +1,8 @@
 //! Says how long writes paused in an incident, and whether any acknowledged write was lost.
 
 use netsplit_checkers::Verdict;
-use netsplit_sim::ids::{ClientId, Key};
+use netsplit_sim::ids::{ClientId, EventId, Key};
+use netsplit_sim::observe::basis::Basis;
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Span;
 
@@ -73,12 +74,24 @@ pub(super) fn status(run: &mut Run) -> Option<Status> {
     // Later requests may only have waited for the backlog.
     let why = requests.find(|one| is_unserved(one, run.session.now())).map(|one| Subject::Unserved(one.id));
     // A phone has no room for it after several names.
-    let no_loss = if general.is_none() && clients.len() > 1 {
-        format!("⟦{}⟧", no_loss(run))
-    } else {
-        no_loss(run).to_owned()
+    let no_loss = match no_loss(run) {
+        words if general.is_none() && clients.len() > 1 && !words.is_empty() => format!("⟦{words}⟧"),
+        words => words.to_owned(),
     };
-    Some(Status::new(Tone::Failed, text + &no_loss).about(why))
+    let luck = (!no_loss.is_empty()).then(|| rescued(run)).flatten().unwrap_or_default();
+    Some(Status::new(Tone::Failed, text + &no_loss).and(&luck).about(why))
+}
+
+/// A sentence about the writes that a crash of this incident left on no disk. Without it, the design would seem to be safe.
+fn rescued(run: &Run) -> Option<String> {
+    let start = EventId(run.first_event_from(run.incident().start()?) as u32);
+    let is_it =
+        |(_, basis): &&(EventId, Basis)| matches!(basis, Basis::Rescued { crash, .. } if *crash >= start);
+    match run.session.cluster().bases_from(start).iter().filter(is_it).count() {
+        0 => None,
+        1 => Some(texts::ONE_WAS_RESCUED.to_owned()),
+        count => Some(texts::were_rescued(count)),
+    }
 }
 
 /// A further sentence, if the check confirms it.

@@ -4,6 +4,7 @@ use netsplit_scenario::request_trace::{RequestTrace, Spent};
 use netsplit_sim::ids::{Endpoint, OpId};
 use netsplit_sim::time::Span;
 
+use super::claim::{Claim, Link};
 use super::damage::overwritten;
 use super::sharding_code::SHARDING;
 use super::{Status, Tone, texts};
@@ -11,6 +12,7 @@ use crate::map::round_trip::{RoundTrip, Write};
 use crate::state::run::Run;
 use crate::state::run::causes::Subject;
 use crate::state::run::causes::cause::Cause;
+use crate::state::run::causes::stale::Miss;
 use crate::units;
 
 /// A shorter wait isn't worth a sentence, even if it is most of a write's latency.
@@ -35,7 +37,7 @@ pub(super) fn steady_state(run: &Run, context: Context, writes: &[Write]) -> Sta
         return why_stale(run, op).about(why);
     }
     if let Some(overwritten) =
-        overwritten(&run.account.damage.raced, false).filter(|_| context == Context::Nothing)
+        overwritten(run, &run.account.damage.raced, false).filter(|_| context == Context::Nothing)
     {
         return overwritten;
     }
@@ -44,7 +46,7 @@ pub(super) fn steady_state(run: &Run, context: Context, writes: &[Write]) -> Sta
     }
     let layout = |run: &Run| SHARDING.get().and_then(|code| (code.layout)(run));
     let Some(slowest) = writes.first() else {
-        return layout(run).unwrap_or_else(|| Status::new(Tone::Plain, texts::NO_RECENT_WRITE)).about(why);
+        return layout(run).unwrap_or_else(|| Claim::NoRecentWrite.status(run, Vec::new())).about(why);
     };
     if let Some(text) = long_wait(run, &slowest.trace).filter(|_| !is_after_drag) {
         return Status::new(Tone::Latency, text).about(why);
@@ -63,10 +65,11 @@ pub(super) fn steady_state(run: &Run, context: Context, writes: &[Write]) -> Sta
 }
 
 fn why_stale(run: &Run, op: OpId) -> Status {
-    let cause = run.why_stale(op).map(|(write, miss)| Cause::Missed { write, read: op, miss });
-    match cause.as_ref().map(|cause| run.clause(cause)).filter(|reason| !reason.is_empty()) {
-        Some(reason) => Status::new(Tone::Stale, texts::stale_because(reason)).because(cause),
-        None => Status::new(Tone::Stale, texts::STALE_WITHOUT_CAUSE),
+    match run.why_stale(op).filter(|(_, miss)| !matches!(miss, Miss::Lacking(_))) {
+        Some((write, miss)) => {
+            Claim::Stale(Link::Because).status(run, vec![Cause::Missed { write, read: op, miss }])
+        }
+        None => Claim::Stale(Link::Alone).status(run, Vec::new()),
     }
 }
 

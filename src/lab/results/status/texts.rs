@@ -96,9 +96,11 @@ texts! {
     shards_paused(shards, time) = "«Writes to {shards} paused for {time}».";
     NOTHING_LOST = " No acknowledged write was lost.";
 
+    ONE_WAS_RESCUED = "That was luck: one write was on no disk after the crash, and survived only because it had already been sent to another node.";
+    were_rescued(count) = "That was luck: {count} writes were on no disk after the crash, and survived only because they had already been sent to another node.";
+
     // Faults that let writes commit
     STALE_BUT_AVAILABLE = "«Some reads are stale»⟦, because⟧⦃:⦄ ⟦every replica keeps responding, but ⟧writes can’t cross the partition.";
-    STALE_IN_PARTITION = "«Some reads are stale»⟦, because⟧⦃:⦄ writes can’t cross the partition.";
     stale_because(reason) = "«Some reads are stale»⟦, because⟧⦃:⦄ {reason}.";
     stale_during(fault) = "«Some reads are stale» while {fault}.";
     leader_commits_without(role, verb, nodes) = "«The {role} {verb} {nodes}», but it can still commit⟦ writes⟧.";

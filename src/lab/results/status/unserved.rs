@@ -2,32 +2,24 @@
 
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame;
-use netsplit_sim::ids::{Endpoint, OpId};
+use netsplit_sim::ids::{Endpoint, NodeId, OpId};
 
+use super::claim::{Claim, Extent, Link, Problem};
 use super::faults::{active_faults, took_over};
-use super::{Status, Tone, texts};
-use crate::design::setup::headline::listed;
+use super::{Status, texts};
+
 use crate::state::run::Run;
 use crate::state::run::account::clients::ClientState;
 use crate::state::run::causes::Subject;
 use crate::state::run::causes::cause::{Cause, Mishap, Shortfall, merged};
-use crate::state::run::causes::clauses::as_clause;
+
 use crate::state::run::causes::faults::Faults;
 use crate::state::run::causes::unserved::{Evidence, Obstacle};
-use crate::units;
 
 /// The most clients whose requests are traced for one sentence.
 const TRACED: usize = 12;
 /// The most clauses of a reason. With more, the sentence only lists the faults.
 const CLAUSES: usize = 3;
-
-/// How much of a client's service is lost, from the most to the least.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Extent {
-    Everything,
-    Writes,
-    SomeRequests,
-}
 
 fn extent(ClientState { reads, writes, .. }: &ClientState) -> Extent {
     match (writes.has_successes(), reads.has_successes()) {
@@ -37,62 +29,40 @@ fn extent(ClientState { reads, writes, .. }: &ClientState) -> Extent {
     }
 }
 
-/// The largest loss of service in words, with one request of each affected client. `None` if no card is red.
-pub(super) fn problem(run: &Run) -> Option<(String, Vec<OpId>)> {
+/// The largest loss of service, with one request of each affected client. `None` if no card is red.
+pub(super) fn problem(run: &Run) -> Option<(Problem, Vec<OpId>)> {
     let clients = &run.account.clients;
     let requests = |is_included: &dyn Fn(&ClientState) -> bool| -> Vec<OpId> {
         clients.iter().filter(|one| is_included(one)).filter_map(ClientState::unserved).collect()
     };
     let blocked = requests(&|one| one.writes.is_blocked());
     if blocked.len() > 1 && run.axis_span.is_some() && !clients.iter().any(|one| one.writes.has_successes()) {
-        return Some((texts::NO_WRITE_SUCCEEDS.to_owned(), blocked));
+        return Some((problem_of(run, Extent::AllWrites, &blocked), blocked));
     }
     let worst = clients.iter().filter(|one| one.unserved().is_some()).map(extent).min()?;
     let requests = requests(&|one| extent(one) == worst);
-    let who = who(run, &requests);
-    let problem = match worst {
-        // A single request says nothing about the next one.
-        _ if run.axis_span.is_none() => texts::last_was_unserved(who),
-        Extent::Everything if requests.len() == 1 => texts::is_unserved(who),
-        Extent::Everything => texts::are_unserved(who),
-        Extent::Writes => texts::cant_write(who),
-        Extent::SomeRequests => texts::some_are_unserved(who),
-    };
-    Some((problem, requests))
+    Some((problem_of(run, worst, &requests), requests))
 }
 
-/// A sentence about the red cards that [`problem`] leaves out. Empty if there are none.
-pub(super) fn others(run: &Run) -> String {
-    let Some((_, named)) = problem(run) else { return String::new() };
+fn problem_of(run: &Run, extent: Extent, requests: &[OpId]) -> Problem {
+    Problem { extent, clients: requests.iter().filter_map(|op| Some(run.operation(*op)?.client)).collect() }
+}
+
+/// The red cards that [`problem`] leaves out.
+pub(super) fn others(run: &Run) -> Option<Claim> {
+    let (_, named) = problem(run)?;
     let mut others: Vec<OpId> = run.account.clients.iter().filter_map(ClientState::unserved).collect();
     others.retain(|op| !named.contains(op));
-    match others.len() {
-        0 => String::new(),
-        _ if run.axis_span.is_none() => texts::too(texts::last_was_unserved(who(run, &others))),
-        _ => texts::too(texts::some_are_unserved(who(run, &others))),
-    }
-}
-
-/// The clients of some requests, such as `Ada and Bo` or `5 clients`.
-fn who(run: &Run, requests: &[OpId]) -> String {
-    if requests.len() > 2 {
-        return units::count(requests.len() as u64, texts::CLIENT);
-    }
-    let names =
-        requests.iter().filter_map(|op| Some(run.names.client(run.operation(*op)?.client).to_owned()));
-    listed(&names.collect::<Vec<_>>())
+    (!others.is_empty()).then(|| Claim::AlsoUnserved(problem_of(run, Extent::SomeRequests, &others)))
 }
 
 /// `None` if no card is red.
 pub(super) fn status(run: &Run, faults: &Faults<'_>) -> Option<Status> {
     let (problem, requests) = problem(run)?;
-    let status = with_cause(run, &problem, &requests).unwrap_or_else(|| {
+    let status = with_cause(run, problem.clone(), &requests).unwrap_or_else(|| {
         let causes = active_faults(run, faults);
-        let text = match &causes[..] {
-            [] => texts::problem_alone(&problem),
-            _ => texts::problem_while(&problem, as_clause(&run.clauses(&causes))),
-        };
-        Status::new(Tone::Failed, text).about(Some(Subject::Unserved(requests[0]))).because(causes)
+        let link = if causes.is_empty() { Link::Alone } else { Link::While };
+        Claim::Unserved(problem, link).status(run, causes).about(Some(Subject::Unserved(requests[0])))
     });
     let mut status = status.with_other_crashes(run);
     if let Some(cause) = took_over(run, faults).map(|(leader, _)| Cause::TookOver(leader)) {
@@ -102,8 +72,18 @@ pub(super) fn status(run: &Run, faults: &Faults<'_>) -> Option<Status> {
     Some(status)
 }
 
+/// The traced requests show only the nodes that they met, so this puts all overloaded nodes in their place.
+fn name_all_overloaded(run: &Run, causes: &mut Vec<Cause>) {
+    let nodes: Vec<NodeId> = run.overloaded_nodes().collect();
+    let is_one = |cause: &Cause| matches!(cause, Cause::Request { place, mishap: Mishap::Overloaded, .. } if place.node().is_some_and(|node| nodes.contains(&node)));
+    if let Some(first) = causes.iter().position(is_one).filter(|_| nodes.len() > 1) {
+        causes.retain(|cause| !is_one(cause));
+        causes.insert(first, Cause::Overloaded(nodes));
+    }
+}
+
 /// `None` if the requests were merely slow, if the faults that stopped them are over, or if they have too many causes.
-fn with_cause(run: &Run, problem: &str, requests: &[OpId]) -> Option<Status> {
+fn with_cause(run: &Run, problem: Problem, requests: &[OpId]) -> Option<Status> {
     let traced = requests.iter().take(TRACED).filter_map(|op| Some((*op, run.obstacle(*op)?)));
     let mut obstacles: Vec<(OpId, Obstacle)> = traced.collect();
     for (_, obstacle) in &mut obstacles {
@@ -133,7 +113,7 @@ fn with_cause(run: &Run, problem: &str, requests: &[OpId]) -> Option<Status> {
             _ => true,
         });
     }
-    let reason = as_clause(&run.clauses(&causes));
+    name_all_overloaded(run, &mut causes);
     let names_clients = |cause: &Cause| match cause {
         Cause::Unreachable { from, .. } => from[0].client().is_some(),
         _ => matches!(cause, Cause::Stranded(_)),
@@ -145,19 +125,23 @@ fn with_cause(run: &Run, problem: &str, requests: &[OpId]) -> Option<Status> {
     };
     let names_loss =
         causes.iter().any(|cause| matches!(cause, Cause::Request { mishap: Mishap::RandomLoss, .. }));
-    let text = match main.evidence {
+    let link = match main.evidence {
         _ if !names_loss && requests.iter().all(is_partial) && Faults::now(run).message_loss().is_some() => {
             return None;
         }
         _ if causes.len() > CLAUSES + usize::from(has_rule(main)) => return None,
         // It would count only the clients that were traced.
         _ if requests.len() > TRACED && causes.iter().any(names_clients) => return None,
-        Evidence::Nearby => texts::problem_while(problem, reason),
-        _ if requests.len() > TRACED => texts::problem_while(problem, reason),
-        Evidence::Own | Evidence::Place => texts::problem_because(problem, reason),
+        Evidence::Nearby => Link::While,
+        _ if requests.len() > TRACED => Link::While,
+        Evidence::Own | Evidence::Place => Link::Because,
     };
     let waits = alike.flat_map(|one| one.waits.clone()).collect();
-    Some(Status { why: Some(Subject::Unserved(*op)), waits, causes, ..Status::new(Tone::Failed, text) })
+    Some(Status {
+        why: Some(Subject::Unserved(*op)),
+        waits,
+        ..Claim::Unserved(problem, link).status(run, causes)
+    })
 }
 
 /// The part of a request's cause that is still true at the playhead.

@@ -10,6 +10,7 @@ use netsplit_sim::time::{Span, Time};
 
 use super::Run;
 use super::sharding_code::SHARDING;
+use netsplit_sim::ids::NodeId;
 
 /// A shorter window has so few requests that any node may look busy.
 const SHORTEST_WINDOW: Span = Span::from_ms(500);
@@ -90,7 +91,15 @@ impl Run {
     }
 
     pub(crate) fn has_overloaded_node(&self) -> bool {
-        self.load.nodes.iter().any(|node| node.level() == Level::Overloaded)
+        self.overloaded_nodes().next().is_some()
+    }
+
+    pub(crate) fn overloaded_nodes(&self) -> impl Iterator<Item = NodeId> {
+        (0..)
+            .map(NodeId)
+            .zip(&self.load.nodes)
+            .filter(|(_, load)| load.level() == Level::Overloaded)
+            .map(|(node, _)| node)
     }
 
     /// Each client's pace after the steps before an instant.

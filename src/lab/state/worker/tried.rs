@@ -177,7 +177,7 @@ pub(crate) enum StaleCause {
 fn stale_cause(run: &Run, requests: &[Request]) -> Option<StaleCause> {
     let mut stale = requests.iter().filter(|request| is_stale(request));
     let cause = |read: &Request| match run.why_stale(read.op)? {
-        (_, Miss::Cached) => Some(StaleCause::Cache),
+        (_, Miss::Cached(_)) => Some(StaleCause::Cache),
         (_, Miss::Lag(_)) => Some(StaleCause::Lag),
         _ => None,
     };

@@ -1,6 +1,7 @@
 //! Grades a class's submissions, groups them by their approach, and writes them as CSV.
 
 use std::cmp::Reverse;
+use std::fmt;
 
 use netsplit_content::diagram::puzzle::Puzzle;
 use netsplit_files::csv::quoted;
@@ -21,6 +22,26 @@ use super::{Assignment, Terms, first_problem, link_of, open, puzzles};
 use crate::csv::without_formulas;
 use crate::index::Index;
 
+/// The reason why a submission can't be graded.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Refusal {
+    OtherAssignment,
+    /// Its token was truncated or edited.
+    Damaged,
+    /// The work itself breaks a rule of the assignment, or can't be played. The sentence says how.
+    Invalid(String),
+}
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str(match self {
+            Self::OtherAssignment => texts::OTHER_LINK,
+            Self::Damaged => texts::EDITED,
+            Self::Invalid(sentence) => sentence,
+        })
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Mark {
     pub name: String,
@@ -29,7 +50,7 @@ pub struct Mark {
     pub link: String,
     /// The submission's approach, such as `Raft` and `2 in London`.
     pub way: Vec<String>,
-    pub judged: Result<Vec<Reached>, String>,
+    pub judged: Result<Vec<Reached>, Refusal>,
     /// How many goals a solution has to meet.
     pub needed: usize,
     pub tested: Option<Box<Tested>>,
@@ -70,7 +91,7 @@ impl Marker {
     }
 
     pub fn mark(&mut self, token: &Token) -> Mark {
-        let refuse = |link: String, why: String| Mark {
+        let refuse = |link: String, why: Refusal| Mark {
             name: token.name.clone(),
             link,
             way: Vec::new(),
@@ -79,19 +100,19 @@ impl Marker {
             tested: None,
         };
         if token.is_for_other_than(&self.checksum) {
-            return refuse(String::new(), texts::OTHER_LINK.to_owned());
+            return refuse(String::new(), Refusal::OtherAssignment);
         }
         let run = decode_variant(&token.link, &self.start_link).map_err(first_problem);
         let is_edited = token.is_edited(self.wants_check);
         // Opening a link starts its script, but a script is refused with or without an engine.
         let lacks_engine = netsplit_scripting::take_engine_problem().is_some();
         match run {
-            Ok(run) if is_edited => refuse(link_of(run), texts::EDITED.to_owned()),
+            Ok(run) if is_edited => refuse(link_of(run), Refusal::Damaged),
             Ok(run) => self.mark_run(token.name.clone(), run),
             Err(_) if lacks_engine && !is_edited => {
-                refuse(token.unwrapped_link(), texts::NO_SCRIPT.to_owned())
+                refuse(token.unwrapped_link(), Refusal::Invalid(texts::NO_SCRIPT.to_owned()))
             }
-            Err(why) => refuse(String::new(), texts::cant_be_replayed(why)),
+            Err(why) => refuse(String::new(), Refusal::Invalid(texts::cant_be_replayed(why))),
         }
     }
 
@@ -112,11 +133,13 @@ impl Marker {
     fn mark_run(&mut self, name: String, run: Scenario) -> Mark {
         let (link, needed) = (link_of(run.clone()), self.terms.needed());
         if let Some(puzzle) = &self.puzzle {
-            let (way, judged) =
-                (puzzles::approach(&self.start, &run), puzzles::judge(&self.terms, puzzle, &run));
+            let (way, judged) = (
+                puzzles::approach(&self.start, &run),
+                puzzles::judge(&self.terms, puzzle, &run).map_err(Refusal::Invalid),
+            );
             return Mark { needed, name, link, way, judged, tested: None };
         }
-        let own = match admitted(&self.terms, &self.start, run) {
+        let own = match admitted(&self.terms, &self.start, run).map_err(Refusal::Invalid) {
             Ok(own) => own,
             Err(why) => return Mark { needed, name, link, way: Vec::new(), judged: Err(why), tested: None },
         };
@@ -124,7 +147,14 @@ impl Marker {
             self.known.push((own.clone(), judge(&self.terms, &own)));
             self.known.len() - 1
         });
-        Mark { needed, name, link, way: approach(&own), judged: self.known[place].1.clone(), tested: None }
+        Mark {
+            needed,
+            name,
+            link,
+            way: approach(&own),
+            judged: self.known[place].1.clone().map_err(Refusal::Invalid),
+            tested: None,
+        }
     }
 }
 
@@ -162,12 +192,12 @@ impl Mark {
     }
 
     pub fn is_for_other_assignment(&self) -> bool {
-        self.judged.as_ref().is_err_and(|why| why == texts::OTHER_LINK)
+        self.judged == Err(Refusal::OtherAssignment)
     }
 
     /// Whether the token was truncated or edited, or is for another assignment, so that the student's work is unknown.
     pub fn is_damaged(&self) -> bool {
-        self.link.is_empty() || self.judged.as_ref().is_err_and(|why| why == texts::EDITED)
+        self.link.is_empty() || self.judged == Err(Refusal::Damaged)
     }
 
     /// The number of goals that the submission met.
@@ -210,7 +240,7 @@ impl Mark {
 
     /// Describes the submission's approach, or the reason why it couldn't be graded.
     pub fn how(&self) -> String {
-        self.judged.as_ref().map_or_else(Clone::clone, |_| self.way.join(", "))
+        self.judged.as_ref().map_or_else(Refusal::to_string, |_| self.way.join(", "))
     }
 }
 

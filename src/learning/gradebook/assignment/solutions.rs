@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::exercises::Edition;
 use super::judge::Reached;
-use super::marks::Mark;
+use super::marks::{Mark, Refusal};
 use super::token::Token;
 use super::{Assignment, exercises, texts};
 
@@ -130,22 +130,26 @@ impl Testing {
         let is_lenient = exercise.forbids_redirects && solution.edition != Edition::Current;
         let stricter = is_lenient.then(|| exercise.clone());
         exercise.forbids_redirects &= !is_lenient;
-        let refuse = |link: String, why: &str| Err(mark(&exercise, link, Err(why.to_owned())));
+        let refuse = |link: String, why: Refusal| Err(mark(&exercise, link, Err(why)));
+        let other_exercise = || Refusal::Invalid(texts::NOT_THIS_EXERCISE.to_owned());
         let source = match exercises::unpack(&solution.link) {
-            _ if solution.is_for_other_assignment => refuse(String::new(), texts::OTHER_LINK),
+            _ if solution.is_for_other_assignment => refuse(String::new(), Refusal::OtherAssignment),
             Some((id, source)) => match Grader::new(&exercise, &source) {
                 _ if id != exercise.id => {
                     // The id is the student's text, so only a known one becomes part of an address.
                     let id = catalogue::ids().find(|known| *known == id).unwrap_or(&exercise.id);
-                    refuse(address::solution_address(id, &source), texts::NOT_THIS_EXERCISE)
+                    refuse(address::solution_address(id, &source), other_exercise())
                 }
-                Err(why) => refuse(address::solution_address(id, &source), &texts::cant_be_tested(why)),
+                Err(why) => refuse(
+                    address::solution_address(id, &source),
+                    Refusal::Invalid(texts::cant_be_tested(why)),
+                ),
                 Ok(_) => Ok(source),
             },
             None if solution.link.starts_with(|first: char| first.is_ascii_digit()) => {
-                refuse(run_address(&solution.link), texts::NOT_THIS_EXERCISE)
+                refuse(run_address(&solution.link), other_exercise())
             }
-            None => refuse(String::new(), texts::EDITED),
+            None => refuse(String::new(), Refusal::Damaged),
         };
         let graded_runs = solution.edition.runs(&exercise);
         Ok(Self {
@@ -279,7 +283,7 @@ fn describe(finding: &Finding) -> String {
     }
 }
 
-fn mark(exercise: &Exercise, link: String, judged: Result<Vec<Reached>, String>) -> Mark {
+fn mark(exercise: &Exercise, link: String, judged: Result<Vec<Reached>, Refusal>) -> Mark {
     let needed = test_names(exercise).count();
     Mark { name: String::new(), link, way: Vec::new(), judged, needed, tested: None }
 }

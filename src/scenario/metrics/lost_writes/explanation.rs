@@ -119,23 +119,25 @@ impl LostWrite {
         cluster.wipes().iter().map(|(node, _)| *node).find(|node| self.wipe_of(*node, cluster).is_some())
     }
 
-    /// When a node's disk was wiped with this write on it. The wipe of a node that never had it explains nothing.
     fn wipe_of(&self, node: NodeId, cluster: &Cluster) -> Option<Time> {
-        let invoked = cluster.history().operations.get(self.op.index())?.invoked_event;
-        let had_it = |wipe: EventId| {
-            let mut events = cluster.trace().numbered(invoked.index()).take_while(|(id, _)| *id < wipe);
-            // A long run discards the events that would show it.
-            cluster.trace().get(invoked.index()).is_none()
-                || events.any(|(_, event)| matches!(event.kind, EventKind::Visible { node: at, op, .. } if (at, op) == (node, self.op)))
-                // A backup can store a write long before it applies it.
-                || spread(cluster, self.op, time_of(wipe, cluster)).unwrap_or_default().iter().any(|hop| {
-                    hop.to == node.into() && matches!(hop.fate, Fate::Handled { at, .. } if at <= time_of(wipe, cluster))
-                })
-        };
-        let mut wipes = cluster
-            .wipes()
-            .iter()
-            .filter(|(wiped, at)| *wiped == node && (invoked..=self.event).contains(at));
-        wipes.find(|(_, at)| had_it(*at)).map(|(_, at)| time_of(*at, cluster))
+        wipe_with(cluster, self.op, node, self.event).map(|wipe| time_of(wipe, cluster))
     }
+}
+
+/// The event that wiped a node's disk with a write on it, up to `until`. The wipe of a node that never had the write explains nothing.
+pub fn wipe_with(cluster: &Cluster, write: OpId, node: NodeId, until: EventId) -> Option<EventId> {
+    let invoked = cluster.history().operations.get(write.index())?.invoked_event;
+    let had_it = |wipe: &EventId| {
+        let mut events = cluster.trace().numbered(invoked.index()).take_while(|(id, _)| id < wipe);
+        let wiped = time_of(*wipe, cluster);
+        // A long run discards the events that would show it.
+        cluster.trace().get(invoked.index()).is_none()
+            || events.any(|(_, event)| matches!(event.kind, EventKind::Visible { node: at, op, .. } if (at, op) == (node, write)))
+            // A backup can store a write long before it applies it.
+            || spread(cluster, write, wiped).unwrap_or_default().iter().any(|hop| {
+                hop.to == node.into() && matches!(hop.fate, Fate::Handled { at, .. } if at <= wiped)
+            })
+    };
+    let wipes = cluster.wipes().iter().filter(|(wiped, at)| *wiped == node && (invoked..=until).contains(at));
+    wipes.map(|(_, at)| *at).find(had_it)
 }

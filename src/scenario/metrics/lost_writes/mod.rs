@@ -28,7 +28,7 @@ use netsplit_sim::trace::EventKind;
 
 use crate::model::names::Names;
 pub use at_risk::{Risk, WritesAtRisk};
-pub use explanation::time_of;
+pub use explanation::{time_of, wipe_with};
 pub use paths::Paths;
 
 #[derive(Clone, Debug, Default)]

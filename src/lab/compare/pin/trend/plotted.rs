@@ -71,14 +71,21 @@ pub(super) fn between(ends: [&Tried; 2]) -> Vec<Plotted> {
     }
 }
 
+fn has_only_writes(tried: &Tried) -> bool {
+    tried.totals().reads == 0 && tried.totals().read_latency == Default::default()
+}
+
 impl Plotted {
     pub(super) fn id(self) -> &'static str {
         ALL[self as usize].1
     }
 
     pub(super) fn title(self, tried: &Tried) -> &'static str {
-        let has_only_writes = tried.totals().reads == 0 && tried.totals().read_latency == Default::default();
-        if self == Messages && has_only_writes { texts::MESSAGES_PER_WRITE } else { ALL[self as usize].2 }
+        if self == Messages && has_only_writes(tried) {
+            texts::MESSAGES_PER_WRITE
+        } else {
+            ALL[self as usize].2
+        }
     }
 
     /// The latency that a design has, for a trend in which nothing changes. If most requests fail, it is their fraction.
@@ -218,7 +225,7 @@ impl Plotted {
             ReadTime => texts::reads_take(amount),
             WriteTime => texts::writes_take(amount),
             ScanTime => texts::scan_takes(amount),
-            Messages if self.title(tried) == texts::MESSAGES_PER_WRITE => texts::write_needs(amount),
+            Messages if has_only_writes(tried) => texts::write_needs(amount),
             Messages => texts::request_needs(amount),
             VisibleTime => texts::visible_after(amount),
             LookupTime => texts::lookup_takes(amount),

@@ -18,7 +18,7 @@ use crate::results::status::faults::crashed_nodes;
 use crate::state::run::Run;
 use crate::state::run::causes::Subject;
 use crate::state::run::causes::cause::Cause as Reason;
-use crate::state::run::causes::clauses::as_clause;
+
 use crate::state::run::causes::faults::Faults;
 use crate::units;
 
@@ -90,7 +90,7 @@ impl<'a> Group<'a> {
     /// Such as `: n1 and n2 are down`. Empty if no fault is in the way.
     fn reason(&self) -> String {
         let clauses = self.run.clauses(&self.causes());
-        if clauses.is_empty() { clauses } else { texts::reason(as_clause(&clauses)) }
+        if clauses.is_empty() { clauses } else { texts::reason(clauses) }
     }
 
     fn status(&self, tone: Tone, problem: &str, reason: &str, details: &[String]) -> Status {

@@ -79,7 +79,7 @@ fn writes_do_not_wait_for_a_read_replica() {
     );
     let run = lab.run(Side::A);
     for op in run.account.clients.iter().filter_map(|client| client.unserved()) {
-        let reason = run.clauses(&run.obstacle(op).expect("it has one").causes);
+        let reason = run.opening_clauses(&run.obstacle(op).expect("it has one").causes);
         assert!(!reason.contains("Delhi"), "{reason}");
     }
 }

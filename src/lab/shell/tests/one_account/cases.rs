@@ -39,7 +39,10 @@ fn a_loss_stays_first_through_repairs_and_is_mentioned_after_the_next_fault() {
     after(&mut lab, Action::HealAll, 500);
     let screen = after(&mut lab, Action::Restart(NodeId(0)), 9_000);
     let lost = screen.lost.0;
-    assert!(lost > 1 && screen.lead == format!("{lost} acknowledged writes are lost"), "{screen}");
+    assert!(
+        lost > 1 && screen.caption.starts_with(&format!("{lost} acknowledged writes are lost")),
+        "{screen}"
+    );
     assert!(
         ["The network healed", "Ashburn restarted"].iter().all(|step| steps(&screen).contains(step)),
         "{screen}"
@@ -126,7 +129,8 @@ fn the_headline_mentions_clients_that_have_lost_less_than_the_worst_one() {
     after(&mut lab, Action::SetLink(n(1), n(2), lossy), 100);
     let screen = after(&mut lab, Action::Site(SiteId(2), SiteAction::CutOff), 4_000);
     assert!(
-        screen.lead == "Chie can’t write" && screen.caption.contains("Bo failed or were late too."),
+        screen.caption.starts_with("Chie can’t write")
+            && screen.caption.contains("Bo failed or were late too."),
         "{screen}"
     );
 }

@@ -77,7 +77,7 @@ impl Tally {
             for (name, rule) in RULES {
                 self.record(name, rule(&screen, &recount, earlier.filter(|_| side == Side::A)), &screen, log);
             }
-            for cause in &screen.causes {
+            for cause in &screen.status.causes {
                 let (kind, check) = causes::evidence::check(lab.run(side), cause, None);
                 self.record(kind, check, &screen, log);
             }

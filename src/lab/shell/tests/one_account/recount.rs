@@ -10,6 +10,7 @@ use netsplit_sim::time::Span;
 
 use super::super::*;
 use crate::results::meters::tests::weights::{weighted_mean, weights};
+use crate::results::status::result::serves_everyone;
 use crate::state::run::Run;
 
 pub(super) const DEADLINE: Span = Span::from_s(1);
@@ -214,7 +215,11 @@ impl<'a> Recount<'a> {
             present().filter_map(move |b| self.run.session.cluster().link(a, b).filter(|_| a < b))
         }) {
             let (a, b, usual) = (link.a, link.b, setup.network.loss);
-            if !self.run.is_connected(a, b) {
+            // The map doesn't draw the link from a client to another node than its own.
+            let home = b.client().map(|client| self.run.frame.clients[client.index()].home);
+            let is_harmless =
+                home.is_some_and(|home| self.run.reaches(home.into(), b)) && serves_everyone(self.run);
+            if !self.run.is_connected(a, b) && !is_harmless {
                 all.push((format!("the cut of {a}–{b}"), Box::new(|action| *action == Action::HealAll)));
             }
             if link.quality.loss > usual && setup.links.iter().all(|own| own.quality.loss <= usual) {

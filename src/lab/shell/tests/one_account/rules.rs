@@ -12,8 +12,12 @@ use super::super::*;
 use super::recount::{
     Counts, DEADLINE, Recount, is_acknowledged_write, is_change, is_fault_or_repair, is_stale,
 };
-use super::screen::{Gauge, Row, Screen};
+use super::screen::{Gauge, Row, Screen, claims, on_phone, problems, unserved_clients};
+use crate::explain::finding::step::Fact;
 use crate::results::meters::numbers::Tone;
+use crate::results::status::Tone as Mood;
+use crate::results::status::claim::Claim;
+use crate::state::run::account::pauses::Scope;
 use Check::{Exception, Holds, NoCase, Violated};
 
 pub(super) enum Check {
@@ -78,10 +82,6 @@ const NOT_PLAIN: &str = "except: counters, sets, deletes and broadcasts have no 
 
 fn require(holds: bool, what: impl FnOnce() -> String) -> Check {
     if holds { Holds } else { Violated(what()) }
-}
-
-fn has_any(text: &str, phrases: &[&str]) -> bool {
-    phrases.iter().any(|phrase| text.contains(phrase))
 }
 
 fn words(text: &str) -> impl Iterator<Item = &str> {
@@ -203,61 +203,11 @@ fn full_availability(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>)
     }
 }
 
-/// These claim that requests of the window weren't served.
-const UNSERVED: [&str; 7] = [
-    "is degraded",
-    "n’t being served",
-    "n’t served",
-    "can’t write",
-    "No write succeeds",
-    "failed or were late",
-    "failed or took over",
-];
-
-/// These say that the cluster or a shard can't serve now, which is known before any request is overdue.
-const OUTAGE: [&str; 25] = [
-    "is paused. The first node",
-    "No write can commit",
-    "There’s no ",
-    "no majority",
-    " a majority.",
-    "its majority",
-    "asks whether it could win",
-    "is asking for votes",
-    "is unreachable",
-    "are unreachable",
-    "Writes are refused",
-    "Keys stay locked",
-    "electing",
-    "failing over",
-    "has no ",
-    "have no ",
-    "too few backups",
-    "unavailable",
-    "unable to keep",
-    "cut off from",
-    "waiting for a handover",
-    "Throughput is",
-    " overloaded, because",
-    "could serve",
-    "didn’t help",
-];
-
 fn caption_names_red_cards(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>) -> Check {
-    let claims = || {
-        let sentences = screen
-            .caption
-            .split(". ")
-            .filter(|one| has_any(one, &UNSERVED) && !one.contains("earlier requests"));
-        // The cause can name other clients.
-        sentences.filter_map(|one| one.split(", because").next()?.split(" while ").next())
-    };
-    let named = screen
-        .cards
-        .iter()
-        .find(|card| !card.is_red() && claims().flat_map(words).any(|word| word == card.name));
-    match (claims().next().is_some(), screen.has_red_card()) {
-        _ if named.is_some() => Violated("It names a client that is served.".to_owned()),
+    let named = unserved_clients(&screen.status);
+    let is_wrong = screen.cards.iter().any(|card| !card.is_red() && named.contains(&card.client));
+    match (!named.is_empty(), screen.has_red_card()) {
+        _ if is_wrong => Violated("It names a client that is served.".to_owned()),
         (true, true) => Holds,
         (false, false) => NoCase,
         (false, true) if screen.is_watching => Exception(WATCHING),
@@ -269,13 +219,9 @@ fn caption_covers_red_cards(screen: &Screen, _: &Recount<'_>, _: Option<&Screen>
     if !screen.has_red_card() || screen.is_watching {
         return NoCase;
     }
-    let claims = || screen.caption.split(". ").filter(|sentence| has_any(sentence, &UNSERVED));
-    let counted: usize = claims().filter_map(|claim| number_before(claim, " clients")).sum();
-    let is_named = |name: &str| claims().flat_map(words).any(|word| word == name);
-    let unnamed = screen.cards.iter().filter(|card| card.is_red() && !is_named(&card.name)).count();
-    require(unnamed <= counted || screen.caption.contains("No write succeeds"), || {
-        format!("It leaves out {} of them.", unnamed - counted)
-    })
+    let named = unserved_clients(&screen.status);
+    let unnamed = screen.cards.iter().find(|card| card.is_red() && !named.contains(&card.client));
+    require(unnamed.is_none(), || format!("It leaves out {}.", unnamed.unwrap().name))
 }
 
 /// The recount's definition follows the product's, so this checks both against real time alone. A read is certainly stale if
@@ -340,7 +286,7 @@ fn stale_cards(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Ch
 
 fn not_green_after_a_loss(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let number = &screen.consistency.now;
-    if recount.losses().next().is_none() && !screen.lead.contains("be lost")
+    if recount.losses().next().is_none() && !matches!(screen.status.claim, Some(Claim::WillBeLost(..)))
         || quantity(&number.metric).is_none()
     {
         return NoCase;
@@ -386,27 +332,33 @@ fn incident_start(screen: &Screen) -> Option<Time> {
 }
 
 fn worst_comes_first(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
-    let lead = &screen.lead;
+    let (claim, mood) = (&screen.status.claim, screen.status.tone);
+    let is_overwrite = matches!(claim, Some(Claim::Overwritten { .. }));
     // These are the worst, and `counts_agree` checks that a loss is real.
-    let is_loss = has_any(lead, &["violated", "forged", "inconsistent", "retracted", " lost"])
-        && !has_any(lead, &["replica", "majority"]);
+    let is_loss =
+        matches!(claim, Some(Claim::Violated(_) | Claim::Forged(_))) || mood == Mood::Lost && !is_overwrite;
     let has_loss = incident_start(screen).is_some_and(|start| recount.losses().any(|at| at >= start));
-    let is_outage = has_any(lead, &UNSERVED) || has_any(&screen.text, &OUTAGE);
-    let is_overwrite = lead.contains("overwritten") && recount.has_overwrites();
+    let is_outage = matches!(claim, Some(Claim::Unserved(..) | Claim::Outage));
     let has_stale = screen.cards.iter().any(|card| card.state == "stale");
+    let is_on_phone = || {
+        problems(&screen.status)
+            .any(|problem| screen.on_phone.contains(&on_phone(&problem.clause(recount.run))))
+    };
     match () {
-        () if is_loss => require(
-            !screen.has_red_card() || screen.is_watching || has_any(&screen.on_phone, &UNSERVED),
-            || format!("A phone doesn't say who is unserved: {}", screen.on_phone),
-        ),
+        () if is_loss => require(!screen.has_red_card() || screen.is_watching || is_on_phone(), || {
+            format!("A phone doesn't say who is unserved: {}", screen.on_phone)
+        }),
         () if !has_loss && !screen.has_red_card() && !has_stale => NoCase,
         () if has_loss && !screen.is_watching => Violated("It should start with the loss.".to_owned()),
-        () if screen.is_watching => {
-            require(!has_loss || screen.caption.contains("lost"), || "It hides the loss.".to_owned())
+        () if screen.is_watching => require(!has_loss, || "It hides the loss.".to_owned()),
+        () if is_outage => Holds,
+        () if matches!(claim, Some(Claim::Overwritten { were_apart: true, .. }))
+            && recount.has_overwrites() =>
+        {
+            Holds
         }
-        () if is_outage || is_overwrite && screen.text.contains("fault") => Holds,
         () if screen.has_red_card() => Violated("It should start with the unserved clients.".to_owned()),
-        () if lead.contains("stale") => Holds,
+        () if mood == Mood::Stale => Holds,
         () if screen.has_table && incident_start(screen).is_none() => Exception(EXPLAINS_A_CHANGE),
         () if !recount.steps.iter().rfind(|step| is_change(step)).is_some_and(is_fault_or_repair) => {
             Exception(EXPLAINS_A_CHANGE)
@@ -421,27 +373,29 @@ fn losses_are_remembered(screen: &Screen, recount: &Recount<'_>, _: Option<&Scre
     } else if screen.is_watching {
         Exception(WATCHING)
     } else {
-        require(screen.caption.contains("lost earlier"), || "It has forgotten the loss.".to_owned())
+        require(claims(&screen.status).any(|claim| matches!(claim, Claim::LostEarlier(_))), || {
+            "It has forgotten the loss.".to_owned()
+        })
     }
 }
 
 fn counts_agree(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let (caption, (meter, hook), counted) = (&screen.caption, screen.lost, recount.losses().count());
-    let count =
-        |phrases: [&str; 2]| phrases.iter().find_map(|phrase| number_before(caption, phrase)).unwrap_or(0);
-    let now = count([" acknowledged write is lost", " acknowledged writes are lost"]);
-    let earlier = count([" acknowledged write was lost earlier", " acknowledged writes were lost earlier"]);
+    let (mut now, mut earlier) = (0, 0);
+    for claim in claims(&screen.status) {
+        match *claim {
+            Claim::Lost { count, .. } => now += count,
+            Claim::LostEarlier(count) => earlier += count,
+            _ => {}
+        }
+    }
     let on_cards: usize = screen
         .cards
         .iter()
         .filter_map(|card| number_before(card.label.strip_prefix("lost ")?, " write"))
         .sum();
-    let steps = screen.story.iter().flat_map(|(_, all)| all).filter(|row| row.text.ends_with(" lost"));
-    // A single lost write is named instead of counted.
-    let lost_in = |text: &str| {
-        if text.ends_with("but was lost") { Some(1) } else { number_before(text, " acknowledged") }
-    };
-    let in_story: usize = steps.filter_map(|row| lost_in(&row.text)).sum();
+    let steps = screen.story.iter().flat_map(|(_, all)| all);
+    let in_story: usize = steps.map(|row| if let Fact::Lost(all) = &row.fact { all.len() } else { 0 }).sum();
     if meter < counted || meter > counted && !recount.has_overwrites() || hook < meter {
         Violated(format!("The meter has {meter} and the hook {hook}, but the recount is {counted}."))
     } else if meter == 0 {
@@ -518,8 +472,7 @@ fn story_is_stable(screen: &Screen, recount: &Recount<'_>, earlier: Option<&Scre
 
 fn takeovers_have_causes(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let Some((_, all)) = &screen.story else { return NoCase };
-    let Some(takeover) =
-        all.iter().rfind(|row| has_any(&row.text, &[" won ", " became the primary", " became the leader"]))
+    let Some(takeover) = all.iter().rfind(|row| matches!(row.fact, Fact::TookOver(_) | Fact::Promoted(_)))
     else {
         return NoCase;
     };
@@ -543,15 +496,14 @@ fn takeovers_have_causes(screen: &Screen, recount: &Recount<'_>, _: Option<&Scre
 
 fn pauses_end_at_a_write(screen: &Screen, recount: &Recount<'_>, _: Option<&Screen>) -> Check {
     let mut check = NoCase;
-    for row in screen
-        .story
-        .iter()
-        .flat_map(|(_, all)| all)
-        .filter(|row| row.text.starts_with("Writes resumed") && !row.text.contains("shard"))
-    {
+    for row in screen.story.iter().flat_map(|(_, all)| all) {
+        let Fact::Resumed(_, scopes) = &row.fact else { continue };
+        if matches!(scopes[0], Scope::Shard(_)) {
+            continue;
+        }
         let writer =
             recount.operations().iter().find(|one| one.returned_event == row.event).map(|one| one.client);
-        let is_included = |client: ClientId| row.text == "Writes resumed" || Some(client) == writer;
+        let is_included = |client: ClientId| scopes[0] == Scope::Cluster || Some(client) == writer;
         let first_after = |fault: Time| {
             let later =
                 recount.operations().iter().filter(|one| one.invoked > fault && is_included(one.client));

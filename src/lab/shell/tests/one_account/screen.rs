@@ -8,14 +8,15 @@ use netsplit_sim::ids::EventId;
 
 use super::super::returning::tab::Tab;
 use super::super::*;
-use crate::explain::finding::step::Step;
+use crate::explain::finding::step::{Fact, Step};
 use crate::explain::why::lost_writes;
 use crate::map::picture::ClientLatency;
 use crate::results::meters::numbers::{Headline, Kind, Number};
+use crate::results::status::claim::{Claim, Problem};
 use crate::results::status::repairs::{self, Repair};
 use crate::results::status::{self, Status, result};
 use crate::state::page::emphasis::{Screens, pieces, plain};
-use crate::state::run::causes::cause::Cause;
+
 use crate::state::views;
 
 pub(super) struct Card {
@@ -47,18 +48,17 @@ pub(super) struct Row {
     pub(super) number: usize,
     pub(super) at: Time,
     pub(super) event: EventId,
+    pub(super) fact: Fact,
     pub(super) text: String,
 }
 
 pub(super) struct Screen {
     pub(super) now: Time,
     pub(super) cards: Vec<Card>,
-    /// The caption's first emphasized words, its whole first line, both of its lines, and the text on a phone.
-    pub(super) lead: String,
-    pub(super) text: String,
+    pub(super) status: Status,
+    /// Both lines of the caption, and its text on a phone.
     pub(super) caption: String,
     pub(super) on_phone: String,
-    pub(super) causes: Vec<Cause>,
     /// The good news that the headline starts with. Only a single run has any.
     pub(super) gain: String,
     /// The latency of writes, if the meter has it.
@@ -113,7 +113,13 @@ pub(super) fn press_a_repair(tab: &mut Tab, choice: usize) -> String {
 
 fn rows(lab: &Lab, steps: &[Step]) -> Vec<Row> {
     let row = |step: &Step| {
-        Some(Row { number: step.number, at: step.at, event: step.event?, text: plain(&step.text) })
+        Some(Row {
+            number: step.number,
+            at: step.at,
+            event: step.event?,
+            fact: step.fact.clone(),
+            text: plain(&step.text),
+        })
     };
     steps.iter().filter(|_| lab.explain.story.is_shown(&lab.workspace)).filter_map(row).collect()
 }
@@ -128,13 +134,32 @@ fn unfolded_rows(lab: &mut Lab) -> Vec<Row> {
     rows(lab, &steps)
 }
 
+pub(super) fn on_phone(text: &str) -> String {
+    pieces(text).iter().filter(|piece| piece.screens != Screens::Wide).map(|piece| piece.text).collect()
+}
+
+/// The claims of both lines.
+pub(super) fn claims(status: &Status) -> impl Iterator<Item = &Claim> {
+    status.claim.iter().chain(&status.asides)
+}
+
+pub(super) fn problems(status: &Status) -> impl Iterator<Item = &Problem> {
+    claims(status).filter_map(|claim| match claim {
+        Claim::Unserved(problem, _) | Claim::AlsoUnserved(problem) => Some(problem),
+        _ => None,
+    })
+}
+
+pub(super) fn unserved_clients(status: &Status) -> Vec<ClientId> {
+    problems(status).flat_map(|problem| problem.clients.iter().copied()).collect()
+}
+
 impl Screen {
     pub(super) fn of(lab: &mut Lab, side: Side) -> Self {
         let (picture, view) = (lab.picture(side), lab.meters_view());
         let headline =
             if lab.is_comparing() { lab.status(side).map(Into::into) } else { lab.result_headline() };
-        let result::Headline { gain, status: Status { text, detail, causes, .. }, .. } =
-            headline.expect("results are shown");
+        let result::Headline { gain, status, .. } = headline.expect("results are shown");
         let (is_comparing, lost) = (lab.is_comparing(), lost_writes::count(lab.run_mut(side)));
         let gauge = |Headline { number, other, warning, status, is_measuring, .. }: &Headline| Gauge {
             now: other.as_ref().filter(|_| is_comparing && side == Side::A).unwrap_or(number).clone(),
@@ -165,20 +190,13 @@ impl Screen {
         });
         let rows_of_shards =
             view.by_shard.iter().flatten().filter(|(own, _)| *own == side).flat_map(|(_, rows)| rows);
-        let words = pieces(&text);
-        let strong = words.iter().skip_while(|piece| !piece.is_strong).take_while(|piece| piece.is_strong);
+
         Self {
             now: run.session.now(),
             cards: cards.filter(|card| run.is_present(card.client.into())).collect(),
-            lead: strong.filter(|piece| piece.screens != Screens::Narrow).map(|piece| piece.text).collect(),
-            text: plain(&text),
-            caption: format!("{} {}", plain(&text), plain(&detail)),
-            on_phone: words
-                .iter()
-                .filter(|piece| piece.screens != Screens::Wide)
-                .map(|piece| piece.text)
-                .collect(),
-            causes,
+            caption: format!("{} {}", plain(&status.text), plain(&status.detail)),
+            on_phone: on_phone(&status.text),
+            status,
             gain,
             latency: (latency.kind == Kind::Latency { of_writes: true }).then(|| gauge(latency)),
             consistency: gauge(consistency),

@@ -5,7 +5,8 @@ use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{Endpoint, NodeId};
 
 use super::cause::{Cause, merged};
-use super::clauses::{BRACKETS, in_brackets};
+use super::clauses::without_brackets;
+use super::fault::FaultKind;
 use super::faults::Faults;
 use super::texts;
 use crate::state::run::Run;
@@ -50,8 +51,8 @@ impl<'a> Faults<'a> {
         self.on_links(pairs.map(|pair| pair.map(Endpoint::from)))
     }
 
-    /// Describes up to three of the steps that have cut these links.
-    pub(crate) fn cut_names(&self, links: &[[Endpoint; 2]]) -> Vec<String> {
+    /// Up to three of the faults that have cut these links.
+    pub(crate) fn cuts_of(&self, links: &[[Endpoint; 2]]) -> Vec<FaultKind> {
         let (played, endpoints) = (self.run.session.played_scenario(), self.run.names.endpoints());
         let (mut tracker, mut steps) = (CutTracker::new(&played, &endpoints), vec![None; links.len()]);
         let past = played.script.iter().take_while(|step| step.at <= self.run.session.now());
@@ -61,24 +62,27 @@ impl<'a> Faults<'a> {
                 *began = tracker.cuts.contains(&(*a.min(b), *a.max(b))).then(|| began.unwrap_or(index));
             }
         }
-        let mut names: Vec<String> = Vec::new();
+        let mut kinds: Vec<FaultKind> = Vec::new();
         for index in (0..links.len()).filter(|index| !steps[..*index].contains(&steps[*index])) {
             let [a, b] = &links[index];
-            names.extend(self.cut(*a, *b).map(|fault| fault.text).filter(|text| !names.contains(text)));
-            if names.len() > 2 {
+            kinds.extend(self.cut(*a, *b).map(|fault| fault.kind).filter(|kind| !kinds.contains(kind)));
+            if kinds.len() > 2 {
                 break;
             }
         }
-        names
+        kinds
     }
 
     pub(super) fn describe_cuts(&self, links: &[[Endpoint; 2]]) -> String {
-        match &self.cut_names(links)[..] {
-            [one] => one.clone(),
-            [one, other] => match [one, other].map(|name| name.strip_suffix(&texts::is_isolated(""))) {
-                [Some(one), Some(other)] => texts::are_isolated(texts::both(one, other)),
-                _ => texts::both(one.replace(BRACKETS, ""), in_brackets(other)),
-            },
+        let run = self.run;
+        match self.cuts_of(links)[..] {
+            [ref one] => run.fault_clause(one),
+            [FaultKind::Isolated(one), FaultKind::Isolated(other)] => {
+                texts::are_isolated(texts::both(run.name_of(one), run.name_of(other)))
+            }
+            [ref one, ref other] => {
+                without_brackets(&texts::both(run.fault_clause(one), run.fault_clause(other)))
+            }
             _ => texts::SEVERAL_LINKS_ARE_CUT.to_owned(),
         }
     }

@@ -1,13 +1,13 @@
 //! The reasons that a headline or an explanation can give. Their words come only from their evidence, so a test can check both
 //! against the trace.
 
-use netsplit_scenario::metrics::lost_writes::LostWrite;
 use netsplit_sim::frame::Leaderless;
 use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId};
 use netsplit_sim::reasons::Reason;
+use netsplit_sim::time::Span;
 
-use super::faults::Fault;
-use super::losses::Failover;
+use super::fault::Fault;
+use super::losses::{Failover, LossReason};
 use super::stale::Miss;
 
 /// States are those at the playhead. In the explanation of a request, they are those that its messages met.
@@ -35,6 +35,8 @@ pub enum Cause {
         place: Endpoint,
         mishap: Mishap,
     },
+    /// All the nodes that can't keep up, if there are several.
+    Overloaded(Vec<NodeId>),
     /// The protocol's diagnosis of its nodes' states.
     Leaderless(Leaderless),
     /// The shard with this first key doesn't serve everything, or has lost a replica.
@@ -55,7 +57,7 @@ pub enum Cause {
     /// The write was lost in this failover.
     Failover(OpId, Failover),
     /// The last replica of the write was destroyed in another way.
-    Destroyed(LostWrite),
+    Destroyed(OpId, LossReason),
     /// The leader lacks these acknowledged writes.
     Lacks(NodeId, Vec<OpId>),
     /// A concurrent write displaced each of these. `were_apart` says that their nodes had no path between them.
@@ -88,6 +90,8 @@ pub enum Mishap {
     Dropped,
     /// With the words of the error.
     Error(Reason),
+    /// Its messages were travelling all the time, and this timeout of its client ended before they had arrived.
+    OutOfTime(Span),
     /// Its trace ends there.
     Stalled,
 }
@@ -96,6 +100,20 @@ impl Cause {
     /// Whether it is a condition of service, which the faults after it break.
     pub(crate) fn is_rule(&self) -> bool {
         matches!(self, Self::Shortfall(_) | Self::Stranded(_))
+    }
+
+    /// Whether two writes were lost in the same way.
+    pub(crate) fn is_same_loss(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Destroyed(_, own), Self::Destroyed(_, theirs)) => own == theirs,
+            (Self::Failover(_, own), Self::Failover(_, theirs)) => {
+                let [own_fault, their_fault] =
+                    [own, theirs].map(|one| one.fault.as_ref().map(|fault| &fault.kind));
+                (own.old, own.new, own.accepted_afterwards, own_fault)
+                    == (theirs.old, theirs.new, theirs.accepted_afterwards, their_fault)
+            }
+            _ => false,
+        }
     }
 
     /// Adds another cause to this one, if one clause can state both.
@@ -127,7 +145,9 @@ impl Cause {
                 theirs.groups.iter().all(is_known) || extend(&mut own.groups, &theirs.groups)
             }
             (Self::Request { place, mishap, .. }, Self::Request { place: other, mishap: theirs, .. }) => {
-                mishap == theirs && (place == other || matches!(mishap, Mishap::RandomLoss | Mishap::Dropped))
+                mishap == theirs
+                    && (place == other
+                        || matches!(mishap, Mishap::RandomLoss | Mishap::Dropped | Mishap::OutOfTime(_)))
             }
             (own, other) => own == other,
         }

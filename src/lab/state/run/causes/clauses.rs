@@ -4,12 +4,11 @@ use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Endpoint, NodeId};
 
 use super::cause::{Cause, Mishap, Shortfall};
+use super::fault::as_sentence;
 use super::faults::Faults;
 use super::texts;
 use crate::state::run::Run;
 use crate::units;
-
-pub(super) const BRACKETS: [char; 2] = ['⟦', '⟧'];
 
 fn nodes_of(endpoints: &[Endpoint]) -> Vec<NodeId> {
     let mut nodes: Vec<NodeId> = endpoints.iter().filter_map(|one| one.node()).collect();
@@ -17,19 +16,24 @@ fn nodes_of(endpoints: &[Endpoint]) -> Vec<NodeId> {
     nodes
 }
 
-/// For the middle of a sentence. A fault of the network starts with an ordinary word, and any other with a name.
-pub(crate) fn as_clause(fault: &str) -> String {
-    let opening =
-        texts::OPENINGS.split('|').find(|opening| fault.trim_start_matches('⟦').starts_with(opening));
-    opening.map_or_else(|| fault.to_owned(), |opening| fault.replacen(opening, &opening.to_lowercase(), 1))
-}
-
-/// The same, for a place that a phone leaves out anyway. Brackets don't nest.
-pub(crate) fn in_brackets(fault: &str) -> String {
-    as_clause(fault).replace(BRACKETS, "")
+/// For a place that a phone leaves out anyway, because brackets don't nest.
+pub(crate) fn without_brackets(clause: &str) -> String {
+    clause.replace(['⟦', '⟧'], "")
 }
 
 impl Run {
+    /// The clauses of some faults, for the start of a sentence.
+    pub(crate) fn opening_clauses(&self, causes: &[Cause]) -> String {
+        let starts_with_name = match causes.first() {
+            Some(Cause::Fault(fault)) => fault.kind.starts_with_name(),
+            Some(Cause::Cuts(links)) => {
+                matches!(&Faults::now(self).cuts_of(links)[..], [first] | [first, _] if first.starts_with_name())
+            }
+            _ => true,
+        };
+        if starts_with_name { self.clauses(causes) } else { as_sentence(&self.clauses(causes)) }
+    }
+
     /// A phone shows only the first clause. The clauses after a rule name the faults that break it.
     pub(crate) fn clauses(&self, causes: &[Cause]) -> String {
         let Some((first, rest)) = causes.split_first() else { return String::new() };
@@ -38,7 +42,8 @@ impl Run {
             has_rule && matches!(cause, Cause::Down(_) | Cause::Cuts(_) | Cause::Fault(_))
         });
         let listed = |causes: &[&Cause]| {
-            let clauses: Vec<String> = causes.iter().map(|cause| in_brackets(&self.clause(cause))).collect();
+            let clauses: Vec<String> =
+                causes.iter().map(|cause| without_brackets(&self.clause(cause))).collect();
             netsplit_texts::listed(&clauses, texts::AND)
         };
         let main = if faults.is_empty() {
@@ -56,7 +61,7 @@ impl Run {
 
     /// Empty for a cause that has a sentence of its own.
     pub(crate) fn clause(&self, cause: &Cause) -> String {
-        let role = self.leader_word().unwrap_or(texts::PRIMARY);
+        let role = self.role_word();
         match cause {
             Cause::Down(nodes) => {
                 let mut nodes = nodes.clone();
@@ -64,7 +69,7 @@ impl Run {
                 self.are_down(&nodes)
             }
             Cause::Cuts(links) => Faults::now(self).describe_cuts(links),
-            Cause::Fault(fault) => fault.text.clone(),
+            Cause::Fault(fault) => self.fault_clause(&fault.kind),
             Cause::Unreachable { from, to, role } => {
                 let (who, verb) =
                     (self.endpoint_names(from), self.lost_contact(&nodes_of(from), &nodes_of(to)));
@@ -87,24 +92,33 @@ impl Run {
                     Mishap::Dropped => texts::MESSAGE_WAS_DROPPED.to_owned(),
                     Mishap::Error(why) if place.node().is_none() => why.to_string(),
                     Mishap::Error(why) => texts::responds_with_error(name, why),
+                    Mishap::OutOfTime(timeout) => texts::timeout_is_too_short(units::span(*timeout)),
                     Mishap::Stalled => texts::requests_stall_at(name),
                 }
             }
             Cause::Failover(_, one) if one.accepted_afterwards => {
                 texts::kept_accepting(self.node_name(one.old), self.node_name(one.new), role)
             }
+            Cause::Failover(_, one) if one.wipe.is_some() => {
+                texts::wiped_and_promoted(self.node_name(one.new), role)
+            }
             Cause::Failover(_, one) => match &one.fault {
-                Some(fault) => texts::missed_data(fault.in_the_past(), self.node_name(one.new), role),
+                Some(fault) => {
+                    texts::missed_data(self.past_fault(&fault.kind), self.node_name(one.new), role)
+                }
                 None => texts::lagged(self.node_name(one.new), role),
             },
             Cause::Missed { miss, .. } => self.summarise_miss(miss).unwrap_or_default(),
-            Cause::Destroyed(lost) => self.loss_reason(lost),
+            Cause::Destroyed(_, reason) => self.describe_loss(*reason),
+            Cause::Overloaded(nodes) => match self.whole_site(nodes) {
+                Some(site) => texts::is_overloaded(self.names.site(site)),
+                None => texts::are_overloaded(self.place_names(nodes)),
+            },
+            Cause::Separated { .. } => texts::CANT_CROSS.to_owned(),
             Cause::TookOver(node) => texts::has_taken_over(self.node_name(*node), role),
-            Cause::Leaderless(_)
-            | Cause::Shard(_)
-            | Cause::Separated { .. }
-            | Cause::Lacks(..)
-            | Cause::Concurrent { .. } => String::new(),
+            Cause::Leaderless(_) | Cause::Shard(_) | Cause::Lacks(..) | Cause::Concurrent { .. } => {
+                String::new()
+            }
         }
     }
 

@@ -2,7 +2,7 @@
 
 use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::describe::fault_spans::{self, FaultSpan, cut_during, fault_spans};
-use netsplit_scenario::model::StepAction;
+use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Operation;
@@ -10,32 +10,10 @@ use netsplit_sim::ids::{Endpoint, EventId, NodeId, OpId, SiteId};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
-use super::clauses::in_brackets;
+use super::fault::{Fault, FaultKind, Place};
 use super::texts;
 use crate::describe::Names;
 use crate::state::run::Run;
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fault {
-    pub(crate) from: Time,
-    /// [`Time::MAX`] if it never ends.
-    pub(crate) to: Time,
-    /// Such as `The Ashburn–Tokyo link is cut`.
-    pub(crate) text: String,
-    /// The ends of a link, or a node twice. `None` if the whole network is affected.
-    pub(crate) place: Option<[Endpoint; 2]>,
-}
-
-impl Fault {
-    pub(crate) fn is_cut(&self) -> bool {
-        self.place.is_some_and(|[a, b]| a != b)
-    }
-
-    /// A clause about a cut, crash or pause that may be over, such as `Ashburn was isolated`.
-    pub(crate) fn in_the_past(&self) -> String {
-        in_brackets(&self.text).replace(texts::IS, texts::WAS).replace(texts::SEPARATES, texts::SEPARATED)
-    }
-}
 
 /// The faults that were in force at some moment of a period.
 pub(crate) struct Faults<'a> {
@@ -96,71 +74,58 @@ impl<'a> Faults<'a> {
     }
 
     fn of_band(&self, band: &FaultSpan) -> Fault {
-        let node = band.endpoint.map_or("", |node| self.run.place_name(node));
-        let text = match band.fault {
-            fault_spans::Fault::Cut => texts::LINKS_ARE_CUT.to_owned(),
-            fault_spans::Fault::Down => texts::is_down(node),
-            fault_spans::Fault::Paused => texts::is_paused(node),
-            fault_spans::Fault::Slow => texts::is_slow(node),
-            fault_spans::Fault::SlowDisk => texts::has_slow_disk(node),
-            fault_spans::Fault::Clock => {
-                let at = self.to.min(Time(band.to.0.saturating_sub(1)));
-                let error =
-                    band.endpoint.and_then(Endpoint::node).and_then(|id| self.run.describe_clock(id, at));
-                error.unwrap_or_else(|| texts::has_wrong_clock(node))
+        let kind = match (band.fault, band.endpoint.and_then(Endpoint::node)) {
+            (fault_spans::Fault::Clock, Some(node)) => {
+                FaultKind::Clock(node, self.to.min(Time(band.to.0.saturating_sub(1))))
             }
-            fault_spans::Fault::Lies => texts::is_byzantine(node),
-            fault_spans::Fault::Loss => texts::DROPS_MESSAGES.to_owned(),
-            fault_spans::Fault::Duplicate => texts::DUPLICATES_MESSAGES.to_owned(),
-            fault_spans::Fault::Reorder => texts::REORDERS_MESSAGES.to_owned(),
+            (condition, _) => FaultKind::Of(condition, band.endpoint),
         };
-        Fault { from: band.from, to: band.to, text, place: band.endpoint.map(|node| [node; 2]) }
+        Fault { from: band.from, to: band.to, kind, place: band.endpoint.map(|node| [node; 2]) }
     }
 
     pub(crate) fn cut(&self, a: Endpoint, b: Endpoint) -> Option<Fault> {
-        let played = self.run.session.played_scenario();
+        let (run, played) = (self.run, self.run.session.played_scenario());
         let (step, until) = cut_during(&played, [a, b], self.from, self.to)?;
-        let (step, [one, other]) =
-            (&played.script[step], [a.min(b), a.max(b)].map(|end| self.run.place_name(end)));
-        let text = match step.action {
-            StepAction::Do(Action::CutOneWay(from, to)) if self.run.carries(to, from) => {
-                texts::is_cut_one_way(self.run.place_name(from), self.run.place_name(to))
+        let (step, link) = (&played.script[step], [a.min(b), a.max(b)]);
+        let kind = match step.action {
+            StepAction::Do(Action::CutOneWay(from, to)) if run.carries(to, from) => {
+                FaultKind::OneWay([from, to])
             }
-            StepAction::Do(Action::Isolate(endpoint)) => texts::is_isolated(self.run.place_name(endpoint)),
-            StepAction::Do(Action::Site(site, _)) => texts::is_isolated(self.run.names.site(site)),
-            StepAction::Do(Action::Partition(ref groups)) => {
-                let placed = self.run.placed_before(step);
-                let group = |end| groups.iter().position(|group| group.contains(&end));
-                if let (true, Some(one), Some(other)) = (self.run.spans_sites(groups), group(a), group(b)) {
-                    let [one, other] =
-                        [one.min(other), one.max(other)].map(|group| self.run.side_name(&groups[group]));
-                    let text = if groups.len() == 2 {
-                        texts::partition_separates(one, other)
-                    } else {
-                        texts::is_split(groups.len())
-                    };
-                    return Some(Fault { from: step.at, to: until, text, place: Some([a, b]) });
-                }
-                // A click on the link between two sites separates all of their nodes and clients.
-                let mut ends = [(a.min(b), one), (a.max(b), other)].map(|(end, name)| {
-                    let is_together = |site: &SiteId| {
-                        let members = placed.members(*site);
-                        groups.iter().any(|group| members.iter().all(|member| group.contains(member)))
-                    };
-                    let site = placed.site_of(end).filter(is_together);
-                    (site, site.map_or(name, |site| self.run.names.site(site)))
-                });
-                // The link between two sites has the same name for all of their nodes and clients.
-                if let [(Some(one), _), (Some(other), _)] = ends
-                    && one.index() > other.index()
-                {
-                    ends.swap(0, 1);
-                }
-                texts::link_is_cut(ends[0].1, ends[1].1)
-            }
-            _ => texts::link_is_cut(one, other),
+            StepAction::Do(Action::Isolate(endpoint)) => FaultKind::Isolated(run.as_place(endpoint)),
+            StepAction::Do(Action::Site(site, _)) => FaultKind::Isolated(Place::Site(site)),
+            StepAction::Do(Action::Partition(ref groups)) => self.partition(step, groups, link),
+            _ => FaultKind::Link(link.map(|end| run.as_place(end))),
         };
-        Some(Fault { from: step.at, to: until, text, place: Some([a, b]) })
+        Some(Fault { from: step.at, to: until, kind, place: Some([a, b]) })
+    }
+
+    /// A partition, as the fault of one of the links that it cuts.
+    fn partition(&self, step: &Step, groups: &[Vec<Endpoint>], link: [Endpoint; 2]) -> FaultKind {
+        if self.run.spans_sites(groups)
+            && link.iter().all(|end| groups.iter().any(|group| group.contains(end)))
+        {
+            return match groups {
+                [one, other] => FaultKind::Separated([one.clone(), other.clone()]),
+                _ => FaultKind::Split(groups.len()),
+            };
+        }
+        // A click on the link between two sites separates all of their nodes and clients.
+        let placed = self.run.placed_before(step);
+        let is_together = |site: &SiteId| {
+            let members = placed.members(*site);
+            groups.iter().any(|group| members.iter().all(|member| group.contains(member)))
+        };
+        // The link between two sites has the same name for all of their nodes and clients.
+        FaultKind::Link(
+            match link.map(|end| {
+                placed.site_of(end).filter(is_together).map_or(self.run.as_place(end), Place::Site)
+            }) {
+                [Place::Site(one), Place::Site(other)] if one.index() > other.index() => {
+                    [Place::Site(other), Place::Site(one)]
+                }
+                ends => ends,
+            },
+        )
     }
 }
 
@@ -263,6 +228,16 @@ impl Run {
             | Coordinator::Head
             | Coordinator::LockHolder => None,
         }
+    }
+
+    /// Whether the protocol elects a leader, for the cluster or for each shard.
+    pub(crate) fn elects_leaders(&self) -> bool {
+        self.session.profile().coordinator == Coordinator::ElectedLeader
+    }
+
+    /// The protocol's name for a node that orders writes, with or without shards.
+    pub(crate) fn role_word(&self) -> &'static str {
+        self.leader_word().or(self.shard_leader_word()).unwrap_or(texts::PRIMARY)
     }
 
     /// Each time a node became the leader or primary, the latest first.

@@ -2,17 +2,18 @@
 
 use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::describe::fault_spans::is_fault;
-use netsplit_scenario::metrics::lost_writes::{LossCause, LostWrite};
+use netsplit_scenario::metrics::lost_writes::{LossCause, LostWrite, wipe_with};
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Operation;
-use netsplit_sim::ids::{NodeId, OpId};
+use netsplit_sim::ids::{EventId, NodeId, OpId};
 use netsplit_sim::observe::lost_writes::LossKind;
 use netsplit_sim::protocol::Needs;
 use netsplit_sim::time::Time;
 
-use super::faults::{Fault, Faults};
+use super::fault::Fault;
+use super::faults::Faults;
 use super::texts;
 use crate::state::run::Run;
 
@@ -27,6 +28,22 @@ pub struct Failover {
     /// For an earlier write: the cut, or the crash or pause of `new`, that already stopped replication when `old` accepted the
     /// write. Without one, the cause is replication lag.
     pub(crate) fault: Option<Fault>,
+    /// The event that wiped the write from `new` before the failover. There is then no `fault`.
+    pub(crate) wipe: Option<EventId>,
+}
+
+/// The way in which the last replica of a write was destroyed. A single node is the one that had it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LossReason {
+    Wiped(NodeId),
+    /// The node discarded its data to resync from another.
+    Resynced(NodeId),
+    /// The same, after the first of these two had lost its own replica in a wipe.
+    ResyncedAfterWipe([NodeId; 2]),
+    Unflushed(NodeId),
+    NeverStored(NodeId),
+    TombstoneExpired(NodeId),
+    OlderValueWon(NodeId),
 }
 
 /// The last result of [`Run::replication_fault`], with its two nodes and the number of steps that the script had taken.
@@ -64,12 +81,16 @@ impl Run {
         let inputs = ([old, new], self.session.scenario().script.partition_point(|step| step.at <= applied));
         known.take_if(|(earlier, _)| *earlier != inputs);
         let (_, fault) = known.get_or_insert_with(|| (inputs, self.replication_fault(old, new, applied)));
+        let takeover = EventId(self.first_event_from(at) as u32);
+        let wipe =
+            lost.is_none().then(|| wipe_with(self.session.cluster(), write.id, new, takeover)).flatten();
         Some(Failover {
+            wipe,
             old,
             new,
             at,
             accepted_afterwards: applied > at,
-            fault: fault.as_ref().filter(|_| applied <= at).cloned(),
+            fault: fault.as_ref().filter(|_| applied <= at && wipe.is_none()).cloned(),
         })
     }
 
@@ -87,27 +108,42 @@ impl Run {
             .or_else(|| faults.cut(from, to).filter(|cut| back.is_none_or(|step| step.at != cut.from)))
     }
 
-    /// The event that destroyed the last replica of a write, as a clause.
-    pub(crate) fn loss_reason(&self, lost: &LostWrite) -> String {
-        let node = self.place_name(lost.node.into());
-        let is_persistent = |node| self.session.cluster().is_persistent(node);
-        match (lost.cause, lost.wiped_holder(self.session.cluster())) {
-            (LossCause::Gone(LossKind::Unsynced | LossKind::Wiped), _) if !is_persistent(lost.node) => {
-                texts::crashed_without_persistence(node)
+    pub(crate) fn loss_reason(&self, lost: &LostWrite) -> LossReason {
+        let (cluster, node) = (self.session.cluster(), lost.node);
+        match lost.cause {
+            LossCause::Gone(LossKind::Wiped) => LossReason::Wiped(node),
+            LossCause::Gone(LossKind::Replaced) => match lost.wiped_holder(cluster) {
+                Some(wiped) => LossReason::ResyncedAfterWipe([wiped, node]),
+                None => LossReason::Resynced(node),
+            },
+            LossCause::Gone(LossKind::Unsynced) => LossReason::Unflushed(node),
+            LossCause::Gone(LossKind::NeverKept) => LossReason::NeverStored(node),
+            LossCause::Gone(LossKind::Expired) => LossReason::TombstoneExpired(node),
+            LossCause::Outdated => LossReason::OlderValueWon(node),
+        }
+    }
+
+    /// As a clause.
+    pub(crate) fn describe_loss(&self, reason: LossReason) -> String {
+        let (name, is_persistent) =
+            (|node: NodeId| self.place_name(node.into()), |node| self.session.cluster().is_persistent(node));
+        match reason {
+            LossReason::Wiped(node) | LossReason::Unflushed(node) if !is_persistent(node) => {
+                texts::crashed_without_persistence(name(node))
             }
-            (LossCause::Gone(LossKind::Replaced), Some(empty)) if !is_persistent(empty) => {
-                texts::resynced_after_crash(self.place_name(empty.into()), node)
+            LossReason::Wiped(node) => texts::disk_was_wiped(name(node)),
+            LossReason::ResyncedAfterWipe([empty, node]) if !is_persistent(empty) => {
+                texts::resynced_after_crash(name(empty), name(node))
             }
-            (LossCause::Gone(LossKind::Wiped), _) => texts::disk_was_wiped(node),
-            (LossCause::Gone(LossKind::Replaced), Some(wiped)) => {
-                texts::resynced_after_wipe(self.place_name(wiped.into()), node)
+            LossReason::ResyncedAfterWipe([wiped, node]) => {
+                texts::resynced_after_wipe(name(wiped), name(node))
             }
-            (LossCause::Gone(LossKind::Replaced), None) if self.has_primary() => texts::stepped_down(node),
-            (LossCause::Gone(LossKind::Replaced), None) => texts::resynced(node),
-            (LossCause::Gone(LossKind::Unsynced), _) => texts::crashed_before_flush(node),
-            (LossCause::Gone(LossKind::NeverKept), _) => texts::never_stored(node),
-            (LossCause::Gone(LossKind::Expired), _) => texts::tombstone_expired(node),
-            (LossCause::Outdated, _) => texts::kept_older_value(node),
+            LossReason::Resynced(node) if self.has_primary() => texts::stepped_down(name(node)),
+            LossReason::Resynced(node) => texts::resynced(name(node)),
+            LossReason::Unflushed(node) => texts::crashed_before_flush(name(node)),
+            LossReason::NeverStored(node) => texts::never_stored(name(node)),
+            LossReason::TombstoneExpired(node) => texts::tombstone_expired(name(node)),
+            LossReason::OlderValueWon(node) => texts::kept_older_value(name(node)),
         }
     }
 

@@ -4,6 +4,7 @@ mod active;
 pub mod cause;
 pub(crate) mod clauses;
 mod delays;
+pub(crate) mod fault;
 pub(crate) mod faults;
 pub(crate) mod labels;
 pub(crate) mod losses;

@@ -12,28 +12,18 @@ pub(crate) struct Overload<'a> {
     pub(crate) reason: String,
     /// A sentence or two about what would help.
     pub(crate) advice: String,
-}
-
-impl Overload<'_> {
     /// Whether the advice is only to shard or to add nodes.
-    pub(crate) fn needs_scaling(&self) -> bool {
-        [
-            texts::SHARD_OR_REPLICATE,
-            texts::MORE_NODES,
-            texts::MORE_REPLICAS,
-            texts::SHARD_THE_WRITES,
-            texts::READ_ELSEWHERE,
-        ]
-        .contains(&self.advice.as_str())
-    }
+    pub(crate) needs_scaling: bool,
 }
 
 impl Run {
     /// `None` while the nodes keep up.
     pub(crate) fn overload(&self) -> Option<Overload<'_>> {
         let bottleneck = self.load.bottleneck.as_ref()?;
-        let (name, role) =
-            (self.place_name(bottleneck.node.into()), self.leader_word().unwrap_or(texts::LEADER));
+        let (name, role) = (
+            self.place_name(bottleneck.node.into()),
+            self.leader_word().or(self.shard_leader_word()).unwrap_or(texts::LEADER),
+        );
         let empty = bottleneck.without_shard.map(|node| self.place_name(node.into()));
         let idlest = || {
             let busy = self.load.nodes[bottleneck.idlest.index()].busy.unwrap_or_default();
@@ -81,7 +71,13 @@ impl Run {
             }
             Cause::Unknown => (texts::has_most_work(name), idlest()),
         };
-        Some(Overload { bottleneck, reason, advice })
+        let needs_scaling = match bottleneck.cause {
+            _ if self.is_scripted() => false,
+            Cause::Saturated => empty.is_none(),
+            Cause::ReplicatedWrites | Cause::LeaderTakesWrites | Cause::LeaderTakesAll => true,
+            _ => false,
+        };
+        Some(Overload { bottleneck, reason, advice, needs_scaling })
     }
 
     fn advice_on_shard(&self, label: &str, empty: Option<&str>) -> String {

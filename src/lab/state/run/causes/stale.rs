@@ -2,13 +2,14 @@
 
 use netsplit_protocols::profile::Coordinator;
 use netsplit_protocols::profile::recovery::{Mechanism, MessageRole};
-use netsplit_scenario::metrics::lost_writes::{LostWrite, is_acknowledged};
+use netsplit_scenario::metrics::lost_writes::{LostWrite, is_acknowledged, wipe_with};
 use netsplit_scenario::request_trace::{Fate, Hop, spread};
 use netsplit_sim::history::{CallKind, Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, NodeId, OpId};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::DropCause;
 
+use super::fault::as_sentence;
 use super::faults::Faults;
 use super::losses::Failover;
 use super::texts;
@@ -17,8 +18,8 @@ use crate::state::run::Run;
 /// The reason why a request didn't see a write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Miss {
-    /// It was served from its client's cache.
-    Cached,
+    /// Its client's cache served it. With the reason why the read that filled the cache had missed the write too, if it had.
+    Cached(Option<Box<Miss>>),
     /// No replica had the write any more.
     Lost(LostWrite),
     /// This node had the write until its disk was wiped.
@@ -75,7 +76,10 @@ impl Run {
     /// `None` if the trace doesn't show a replica that lacked the write.
     pub(crate) fn miss(&self, write: &Operation, later: &Operation) -> Option<Miss> {
         if later.is_from_cache() {
-            return Some(Miss::Cached);
+            let source = self.session.cluster().cache_source(later);
+            let stale = source
+                .filter(|read| self.missed_writes(read, usize::MAX).any(|missed| missed.id == write.id));
+            return Some(Miss::Cached(stale.and_then(|read| self.miss(write, read)).map(Box::new)));
         }
         let mut losses = self.account.damage.all_lost().map(|(_, lost)| *lost);
         if let Some(lost) = losses.find(|lost| lost.op == write.id && lost.event < later.returned_event) {
@@ -95,13 +99,10 @@ impl Run {
         if self.is_scripted() {
             return dropped;
         }
-        let mut wipes = self.session.cluster().wipes().iter();
-        let wiped = wipes.rfind(|(node, event)| {
-            (write.invoked_event..later.returned_event).contains(event)
-                && sources.contains(node)
-                && holders.contains(node)
-        });
-        if let Some((node, _)) = wiped {
+        let is_wiped = |node: &&NodeId| {
+            wipe_with(self.session.cluster(), write.id, **node, later.returned_event).is_some()
+        };
+        if let Some(node) = sources.iter().find(is_wiped) {
             return Some(Miss::Wiped(*node));
         }
         let (&node, origin) = (lacking.first()?, self.origin(write).map(|(_, origin)| origin));
@@ -145,7 +146,7 @@ impl Run {
             return Some(Miss::Deposed([old, new], at));
         }
         let failover = self.failover(write, None, &takeovers).filter(|one| server != one.old);
-        failover.filter(|one| !holders.contains(&one.new)).map(Miss::Failover)
+        failover.filter(|one| one.wipe.is_some() || !holders.contains(&one.new)).map(Miss::Failover)
     }
 
     /// Whether a write with these messages only needed more time to get from its origin to a node.
@@ -167,16 +168,22 @@ impl Run {
 
     /// A sentence about one request.
     pub(crate) fn describe_miss(&self, miss: &Miss) -> String {
-        let (name, role) = (|node| self.node_name(node), self.leader_word().unwrap_or(texts::PRIMARY));
+        let (name, role) = (|node| self.node_name(node), self.role_word());
         match *miss {
-            Miss::Cached => texts::CACHE_ASKS_NO_REPLICA.to_owned(),
-            Miss::Lost(lost) => texts::write_was_lost(self.loss_reason(&lost)),
+            Miss::Cached(None) => texts::CACHE_ASKS_NO_REPLICA.to_owned(),
+            Miss::Cached(Some(ref earlier)) => texts::cached_while_stale(self.describe_miss(earlier)),
+            Miss::Lost(lost) => texts::write_was_lost(self.describe_loss(self.loss_reason(&lost))),
             Miss::Wiped(node) => texts::forgot_after_wipe(name(node)),
             Miss::Failover(ref one) if one.accepted_afterwards => {
                 texts::old_leader_took_write(role, name(one.old), name(one.new))
             }
+            Miss::Failover(Failover { new, wipe: Some(_), .. }) => {
+                texts::took_over_after_wipe(name(new), role)
+            }
             Miss::Failover(Failover { new, fault: Some(ref fault), .. }) => {
-                texts::took_over_after_fault(fault.in_the_past(), name(new), role)
+                let past = self.past_fault(&fault.kind);
+                let opening = if fault.kind.starts_with_name() { past } else { as_sentence(&past) };
+                texts::took_over_after_fault(opening, name(new), role)
             }
             Miss::Failover(ref one) => texts::took_over_without_write(name(one.new), role),
             Miss::Deposed([old, new], _) => texts::old_leader_served_read(role, name(old), name(new)),
@@ -190,9 +197,13 @@ impl Run {
 
     /// A clause for the headline, which is about many reads. `None` if the cause isn't known.
     pub(crate) fn summarise_miss(&self, miss: &Miss) -> Option<String> {
-        let (name, role) = (|node| self.node_name(node), self.leader_word().unwrap_or(texts::PRIMARY));
+        let (name, role) = (|node| self.node_name(node), self.role_word());
         Some(match *miss {
-            Miss::Cached => texts::A_CACHE_SERVES.to_owned(),
+            // The cache serves a stale value for much longer than the lag lasted.
+            Miss::Cached(Some(ref earlier)) if !matches!(**earlier, Miss::Lag(_) | Miss::Lacking(_)) => {
+                self.summarise_miss(earlier)?
+            }
+            Miss::Cached(_) => texts::A_CACHE_SERVES.to_owned(),
             Miss::Lost(_) => texts::NEWER_WRITE_WAS_LOST.to_owned(),
             Miss::Wiped(node) => texts::lost_a_write_in_wipe(name(node)),
             Miss::Failover(ref one) => texts::new_leader_lacks(role, name(one.new)),

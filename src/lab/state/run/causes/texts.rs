@@ -22,27 +22,21 @@ texts! {
     lagged(new, role) = "{new} was lagging⟦ behind⟧ when it became {role}";
     missed_data(fault, new, role) = "{fault}⟦, so {new} was missing data when it became {role}⟧";
     kept_accepting(old, new, role) = "{old} kept accepting writes⟦ after {new} became {role}⟧";
+    wiped_and_promoted(new, role) = "{new}’s disk was wiped⟦ before it became {role}⟧";
     has_taken_over(node, role) = "{node} has taken over as {role}";
 
-    // The words with which a fault can start, apart from names.
-    OPENINGS = "Messages |Several links |A partition |The link |The network ";
-    // The verbs of cuts, crashes and pauses, and their past tense.
-    IS = " is ";
-    WAS = " was ";
-    SEPARATES = " separates ";
-    SEPARATED = " separated ";
     AND = "and";
     and_also(clause, other) = "{clause}⟦ and {other}⟧";
     and_several(clause, others) = "{clause}⟦, {others}⟧";
     and_besides(clause, others) = "{clause}⟦, and {others}⟧";
     rule_and_faults(rule, faults) = "{rule}⟦: {faults}⟧";
     CLIENT = "client";
-    SEVERAL_LINKS_ARE_CUT = "Several links are cut";
+    SEVERAL_LINKS_ARE_CUT = "several links are cut";
     both(one, other) = "{one} and {other}";
     NODE = "node";
     LEADER = "leader";
     ONLY_REPLICA = "only replica";
-    LINKS_ARE_CUT = "Links are cut";
+    LINKS_ARE_CUT = "links are cut";
     link_is_cut(one, other) = "{one}–{other} is cut";
     is_isolated(name) = "{name} is isolated";
     are_isolated(names) = "{names} are isolated";
@@ -53,13 +47,21 @@ texts! {
     has_slow_disk(node) = "{node}’s disk is slow";
     has_wrong_clock(node) = "{node}’s clock is wrong";
     is_byzantine(node) = "{node} is Byzantine";
-    DROPS_MESSAGES = "Messages are being dropped";
-    DUPLICATES_MESSAGES = "Messages are being duplicated";
-    REORDERS_MESSAGES = "Messages are being reordered";
+    DROPS_MESSAGES = "messages are being dropped";
+    DUPLICATES_MESSAGES = "messages are being duplicated";
+    REORDERS_MESSAGES = "messages are being reordered";
 
-    is_cut_one_way(from, to) = "⟦The link from ⟧{from} to {to} is cut⟦ one way⟧";
-    partition_separates(one, other) = "A partition separates {one} from {other}";
-    is_split(parts) = "The network is split into {parts} parts";
+    is_cut_one_way(from, to) = "⟦the link from ⟧{from} to {to} is cut⟦ one way⟧";
+    partition_separates(one, other) = "a partition separates {one} from {other}";
+    is_split(parts) = "the network is split into {parts} parts";
+
+    link_was_cut(one, other) = "{one}–{other} was cut";
+    was_cut_one_way(from, to) = "the link from {from} to {to} was cut one way";
+    was_isolated(name) = "{name} was isolated";
+    was_down(node) = "{node} was down";
+    was_paused(node) = "{node} was paused";
+    partition_separated(one, other) = "a partition separated {one} from {other}";
+    was_split(parts) = "the network was split into {parts} parts";
 
     clock_of(node, error) = "{node}’s clock {error}";
     is(offset) = "is {offset}";
@@ -70,16 +72,16 @@ texts! {
     fast(rate) = "{rate} fast";
     ppm(parts) = "{parts} ppm";
 
-    // Flags on the meters. Where there is little room, only the first word is shown.
-
     // Why a request didn't see a write: a sentence about one request, and a clause about many.
     CACHE_ASKS_NO_REPLICA = "The client’s cache served the read, and it asks no replica until the entry expires.";
+    cached_while_stale(reason) = "The client’s cache served the read, and the read that filled it was already stale. {reason}";
     A_CACHE_SERVES = "a client’s cache serves them";
     write_was_lost(reason) = "That write was lost, because {reason}.";
     NEWER_WRITE_WAS_LOST = "a newer write was lost";
     forgot_after_wipe(node) = "{node} lost the write when its disk was wiped, and then served the read without it.";
     lost_a_write_in_wipe(node) = "{node}’s disk was wiped";
     old_leader_took_write(role, old, new) = "The old {role}, {old}, committed the write after {new} had replaced it, so {new} didn’t have it.";
+    took_over_after_wipe(new, role) = "{new} had the write until its disk was wiped, and then became {role} without it.";
     took_over_without_write(new, role) = "{new} became {role} before the write had been replicated to it.";
     took_over_after_fault(fault, new, role) = "{fault}, so {new} didn’t have the write when it became {role}.";
     new_leader_lacks(role, node) = "the new {role}⟦, {node},⟧ lacks a write";
@@ -93,6 +95,7 @@ texts! {
     when_dropped(node) = "when a message from {node} was dropped";
     not_reached_yet(node) = "{node} served the read before the write had reached it.";
     WRITES_ARRIVE_LATE = "writes ⟦are acknowledged before they ⟧reach ⟦every replica⟧⦃some replicas late⦄";
+    CANT_CROSS = "writes can’t cross the partition";
     lacked_the_write(node) = "{node} served the read without that write.";
 
     // Why a request isn't served
@@ -106,6 +109,8 @@ texts! {
     reaches_no_node(clients) = "{clients} can’t reach any node";
     responses_cant_reach(node, client) = "{node}’s responses can’t reach {client}";
     is_overloaded(node) = "{node} is overloaded";
+    are_overloaded(nodes) = "{nodes} are overloaded";
+    timeout_is_too_short(timeout) = "the ⟦client ⟧timeout of {timeout} is shorter than ⟦the round trips of a request⟧⦃the round trip⦄";
     NETWORK_DROPS_MESSAGES = "the network drops messages";
     MESSAGE_WAS_DROPPED = "a message was dropped";
     responds_with_error(node, why) = "{node} responds with an error⟦ (“{why}”)⟧";

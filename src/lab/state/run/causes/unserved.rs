@@ -5,13 +5,14 @@ use netsplit_scenario::request_trace::{Fate, Hop, RequestTrace};
 use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::{CallKind, Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, NodeId, OpId};
-use netsplit_sim::protocol::Needs;
+use netsplit_sim::protocol::{Needs, Reason};
 use netsplit_sim::setup::Failover;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::DropCause;
 
 use super::cause::{Cause, Mishap, Shortfall, merged};
-use super::faults::{Fault, Faults};
+use super::fault::Fault;
+use super::faults::Faults;
 use super::{Wait, texts};
 use crate::state::run::Run;
 
@@ -70,6 +71,7 @@ impl Run {
         self.queued(&trace, &faults)
             .or_else(|| self.crashed(&trace, &faults))
             .or_else(|| self.lost_own(&trace, &faults))
+            .or_else(|| self.out_of_time(&trace))
             .or_else(|| self.lost_nearby(&trace, &faults))
             .or_else(|| self.ended_at(&trace))
             .map(|obstacle| {
@@ -236,6 +238,26 @@ impl Run {
         let ends = peers.into_iter().map(Endpoint::from).chain(main.to.client().map(Endpoint::from));
         let waits = ends.map(|to| Wait { op: trace.operation.id, link: [main.from, to] }).collect();
         Some(Obstacle { stuck, waits, ..obstacle })
+    }
+
+    /// The client gave up while a message of the request was in flight, and one had been for nearly all of the time.
+    fn out_of_time(&self, trace: &RequestTrace) -> Option<Obstacle> {
+        let request =
+            Some(trace.operation).filter(|one| one.outcome == Outcome::Unknown(Reason::ClientTimeout))?;
+        let (mut covered, mut travelled) = (request.invoked, 0);
+        for hop in trace.hops.iter().filter(|hop| hop.sent <= trace.end) {
+            let arrived = match hop.fate {
+                Fate::InFlight | Fate::Lost { .. } => trace.end,
+                Fate::Queued { arrived } | Fate::Handled { arrived, .. } => arrived.min(trace.end),
+            };
+            travelled += arrived.0.saturating_sub(covered.max(hop.sent).0);
+            covered = covered.max(arrived);
+        }
+        let timeout = self.session.setup().clients[request.client.index()].timeout;
+        (covered == trace.end && 10 * travelled >= 9 * trace.latency().0).then(|| Obstacle {
+            causes: vec![mishap(trace, request.client.into(), Mishap::OutOfTime(timeout))],
+            ..Obstacle::default()
+        })
     }
 
     fn lost_nearby(&self, trace: &RequestTrace, faults: &Faults<'_>) -> Option<Obstacle> {

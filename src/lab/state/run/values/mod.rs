@@ -224,10 +224,8 @@ impl Run {
             None => units::NO_SAMPLE.to_owned(),
             Some(value) => match self.versions.writer(key, value).filter(|_| self.is_from_scene()) {
                 Some(sale) => self.holder(Some(sale)),
-                None if key == Key::QUIET || is_counter() => {
-                    describe::value(value).trim_start_matches('v').to_owned()
-                }
-                None => describe::value(value),
+                None if key != Key::QUIET && is_counter() => describe::number(value),
+                None => describe::value_of(key, value),
             },
         }
     }

@@ -79,7 +79,7 @@ fn forbidden_changes_are_rejected_and_the_students_faults_are_ignored() {
         (with(Action::Site(SiteId(2), SiteAction::Move(raft.sites[1].place))), Permission::Clients),
         (quicker, Permission::Network),
     ] {
-        assert_eq!(mark(task(), run).judged, Err(texts::not_allowed(part.words())));
+        assert_eq!(mark(task(), run).judged, Err(marks::Refusal::Invalid(texts::not_allowed(part.words()))));
     }
     let plain = mark(task(), raft.clone()).judged;
     assert_eq!(mark(task(), with(Action::Isolate(ClientId(2).into()))).judged, plain);
@@ -219,7 +219,10 @@ fn a_submission_may_not_switch_on_a_flaw() {
         .parameters
         .insert("flaw".to_owned(), ParameterValue::Choice("reads-without-asking".to_owned()));
     let task = |start| Assignment::new(code(start));
-    assert_eq!(mark(task(cluster("raft", &[])), flawed.clone()).judged, Err(texts::NO_NEW_FLAW.to_owned()));
+    assert_eq!(
+        mark(task(cluster("raft", &[])), flawed.clone()).judged,
+        Err(marks::Refusal::Invalid(texts::NO_NEW_FLAW.to_owned()))
+    );
     assert!(mark(task(flawed.clone()), flawed).judged.is_ok());
 }
 
@@ -233,7 +236,10 @@ fn a_submission_has_to_name_the_node_that_it_moves() {
         task.terms.free = Permission::OFFERED.map(|(_, one)| one).into();
         mark(task, Scenario { script, ..start.clone() }).judged
     };
-    assert_eq!(judged(Role::Leader.id().into()), Err(texts::NO_MOVED_ROLE.to_owned()));
+    assert_eq!(
+        judged(Role::Leader.id().into()),
+        Err(marks::Refusal::Invalid(texts::NO_MOVED_ROLE.to_owned()))
+    );
     assert!(judged(NodeId(0).into()).is_ok());
 }
 
@@ -382,7 +388,11 @@ fn every_puzzle_can_be_assigned_and_only_its_own_solution_counts() {
             action: StepAction::Do(Action::Wipe(NodeId(0))),
         });
         for run in [forged, cluster("raft", &[])] {
-            assert_eq!(mark(task.clone(), run).judged, Err(texts::NOT_THIS_PUZZLE.to_owned()), "{name}");
+            assert_eq!(
+                mark(task.clone(), run).judged,
+                Err(marks::Refusal::Invalid(texts::NOT_THIS_PUZZLE.to_owned())),
+                "{name}"
+            );
         }
     }
 }

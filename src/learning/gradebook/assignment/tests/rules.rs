@@ -127,5 +127,8 @@ fn an_outage_is_stored_in_the_link_and_also_hits_added_nodes() {
     let expected =
         [step(3, Action::Partition(vec![vec![n(0), n(3)], vec![n(1), n(2)]])), step(5, Action::HealAll)];
     assert_eq!(runs.expect("it has an outage")[0].scenario.script, expected);
-    assert_eq!(mark(task, changed(&start, |own| own.resize_nodes(2))).judged, Err(texts::outage_needs("n3")));
+    assert_eq!(
+        mark(task, changed(&start, |own| own.resize_nodes(2))).judged,
+        Err(marks::Refusal::Invalid(texts::outage_needs("n3")))
+    );
 }

@@ -9,9 +9,14 @@ use netsplit_sim::trace::{DropCause, Event, EventKind};
 
 use super::super::recount::{DEADLINE, is_acknowledged_write, is_fault_or_repair};
 use super::*;
+use crate::results::status::claim::{Claim, Link};
 use crate::state::page::emphasis::plain;
 use crate::state::run::causes::cause::{Cause, Mishap, Shortfall};
+use crate::state::run::causes::fault::FaultKind;
+use crate::state::run::causes::losses::LossReason;
 use crate::state::run::causes::stale::Miss;
+use netsplit_scenario::describe::fault_spans::Fault as Condition;
+use netsplit_sim::observe::lost_writes::LossKind;
 
 pub(super) const NAMES: &str = "a reason has causes, and names only their nodes and sites";
 pub(super) const PAUSES: &str = "a pause of some clients names them all";
@@ -183,7 +188,12 @@ pub(in super::super) fn check(run: &Run, cause: &Cause, request: Option<OpId>) -
             let is_paused = request.is_some()
                 || fault.place.is_some_and(|[node, _]| status(run, node) == NodeStatus::Paused);
             let has_step = run.session.scenario().script.iter().any(|step| step.at == fault.from);
-            ("another fault", is_now && has_step && (is_paused || !fault.text.ends_with("is paused")))
+            (
+                "another fault",
+                is_now
+                    && has_step
+                    && (is_paused || !matches!(fault.kind, FaultKind::Of(Condition::Paused, _))),
+            )
         }
         Cause::Unreachable { from, to, role } => {
             let is_apart = |a: &Endpoint| to.iter().all(|b| !talks(run, *a, *b) || was_cut(*a, *b));
@@ -222,7 +232,10 @@ pub(in super::super) fn check(run: &Run, cause: &Cause, request: Option<OpId>) -
                 Mishap::RandomLoss => was_dropped(Some(*op), &|_, _, why| why == DropCause::Loss),
                 Mishap::Dropped => was_dropped(Some(*op), &|_, _, why| why == DropCause::Hand),
                 Mishap::Error(_) => matches!(request.outcome, Outcome::Refused(_) | Outcome::Unknown(_)),
-                Mishap::Stalled => !request.outcome.is_success() && has_arrived(),
+                Mishap::OutOfTime(timeout) => {
+    request.returned.is_some_and(|at| at.since(request.invoked) >= *timeout) && !request.outcome.is_success()
+ }
+ Mishap::Stalled => !request.outcome.is_success() && has_arrived(),
                 Mishap::Overloaded | Mishap::Slow => place.node().is_some_and(|node| {
                     let (frame, setup) = (&run.frame.nodes[node.index()], &run.session.scenario().script);
                     let was_slowed = setup.iter().any(|step| matches!(step.action, StepAction::Do(Action::Slow(of, _) | Action::SlowDisk(of, _)) if of == node));
@@ -230,6 +243,9 @@ pub(in super::super) fn check(run: &Run, cause: &Cause, request: Option<OpId>) -
                 }),
             };
             ("a request's mishap", holds)
+        }
+        Cause::Overloaded(nodes) => {
+            ("overloaded", nodes.iter().all(|node| run.frame.nodes[node.index()].utilisation > 0.5))
         }
         Cause::Leaderless(why) => ("leaderless", is_leaderless(run, *why)),
         Cause::Shard(key) => {
@@ -268,13 +284,18 @@ pub(in super::super) fn check(run: &Run, cause: &Cause, request: Option<OpId>) -
         Cause::Failover(write, one) => {
             let is_in_order =
                 applied_at(run, *write, one.old).is_none_or(|at| (at > one.at) == one.accepted_afterwards);
+            let is_lag = !one.accepted_afterwards && one.fault.is_none();
             let lacked_it = applied_at(run, *write, one.new).is_none_or(|at| at > one.at);
             (
                 "failover",
-                is_gone(*write) && is_in_order && lacked_it && takeovers(run).contains(&(one.at, one.new)),
+                is_gone(*write)
+                    && is_in_order
+                    && lacked_it
+                    && !(is_lag && lag::was_dropped(run, operation(run, *write), one.new, one.at))
+                    && takeovers(run).contains(&(one.at, one.new)),
             )
         }
-        Cause::Destroyed(lost) => ("destroyed", is_gone(lost.op)),
+        Cause::Destroyed(write, reason) => ("destroyed", was_destroyed(run, *write, *reason)),
         Cause::Lacks(leader, writes) => (
             "lacks",
             writes.iter().all(|write| {
@@ -291,9 +312,21 @@ pub(in super::super) fn check(run: &Run, cause: &Cause, request: Option<OpId>) -
 fn check_miss(run: &Run, write: &Operation, read: &Operation, miss: &Miss) -> (&'static str, bool) {
     let had_it = |node: NodeId| applied_at(run, write.id, node).is_some_and(|at| at <= read.invoked);
     let lacked_it = |node: NodeId| path(run, read).contains(&node) && !had_it(node);
-    let (cluster, end) = (run.session.cluster(), read.returned.unwrap());
+    let end = read.returned.unwrap();
     let (kind, holds) = match *miss {
-        Miss::Cached => ("cached", read.node.is_none()),
+        Miss::Cached(None) => ("cached", read.node.is_none()),
+        Miss::Cached(Some(ref earlier)) => {
+            let is_source = |one: &&Operation| {
+                (one.client, one.call, one.outcome) == (read.client, read.call, read.outcome)
+                    && one.node.is_some()
+                    && one.returned_event < read.invoked_event
+            };
+            let source = operations(run).iter().filter(is_source).max_by_key(|one| one.returned_event);
+            (
+                "cached while stale",
+                read.node.is_none() && source.is_some_and(|source| check_miss(run, write, source, earlier).1),
+            )
+        }
         Miss::Lag(node) => ("lag", lacked_it(node) && !lag::was_dropped(run, write, node, end)),
         Miss::Lacking(node) => ("lacking", lacked_it(node)),
         Miss::Dropped([from, to], at, cause) => {
@@ -301,16 +334,51 @@ fn check_miss(run: &Run, write: &Operation, read: &Operation, miss: &Miss) -> (&
             let was_dropped = events(run).any(|event| event.at == at && is_it(event.kind));
             ("dropped", lacked_it(to) && was_dropped && (write.invoked..=end).contains(&at))
         }
-        Miss::Wiped(node) => {
-            ("wiped", had_it(node) && cluster.wipes().iter().any(|(wiped, _)| *wiped == node))
-        }
+        Miss::Wiped(node) => ("wiped", path(run, read).contains(&node) && was_wiped_with(run, write, node)),
         Miss::Lost(lost) => ("lost", lost.op == write.id && lost.event < read.returned_event),
         Miss::Failover(ref one) => {
-            ("missed in a failover", !had_it(one.new) && takeovers(run).contains(&(one.at, one.new)))
+            let is_explained = if one.wipe.is_some() {
+                was_wiped_with(run, write, one.new)
+            } else {
+                !had_it(one.new) && !was_wiped_with(run, write, one.new)
+            };
+            ("missed in a failover", is_explained && takeovers(run).contains(&(one.at, one.new)))
         }
         Miss::Deposed([old, new], at) => ("deposed", lacked_it(old) && takeovers(run).contains(&(at, new))),
     };
     (kind, holds && has_missed(run, read.id, write.id))
+}
+
+/// Whether a node's disk was wiped after it had applied a write, or had handled a message that the write caused.
+fn was_wiped_with(run: &Run, write: &Operation, node: NodeId) -> bool {
+    let (cluster, mut caused) = (run.session.cluster(), vec![write.invoked_event]);
+    let got = cluster.trace().numbered(write.invoked_event.index()).find(|(id, event)| {
+        let is_caused = caused.binary_search(&event.cause).is_ok();
+        caused.extend(is_caused.then_some(*id));
+        match event.kind {
+            EventKind::Visible { node: own, op, .. } => (own, op) == (node, write.id),
+            EventKind::Delivered { to, .. } => is_caused && to == node.into(),
+            _ => false,
+        }
+    });
+    got.is_some_and(|(got, _)| cluster.wipes().iter().any(|(wiped, event)| *wiped == node && got < *event))
+}
+
+/// Compares the reason for a lost write with the kernel's record.
+pub(super) fn was_destroyed(run: &Run, write: OpId, reason: LossReason) -> bool {
+    let cluster = run.session.cluster();
+    let (node, how) = match reason {
+        LossReason::OlderValueWon(_) => return cluster.overwrites().iter().any(|one| one.op == write),
+        LossReason::ResyncedAfterWipe([wiped, _]) if !was_wiped_with(run, operation(run, write), wiped) => {
+            return false;
+        }
+        LossReason::Resynced(node) | LossReason::ResyncedAfterWipe([_, node]) => (node, LossKind::Replaced),
+        LossReason::Wiped(node) => (node, LossKind::Wiped),
+        LossReason::Unflushed(node) => (node, LossKind::Unsynced),
+        LossReason::NeverStored(node) => (node, LossKind::NeverKept),
+        LossReason::TombstoneExpired(node) => (node, LossKind::Expired),
+    };
+    cluster.losses().iter().any(|loss| (loss.op, loss.node, loss.how) == (write, node, how))
 }
 
 /// Whether a replica that had the write dropped it for one whose own node had never applied it before, or no replica ever had it.
@@ -339,7 +407,7 @@ fn was_displaced(run: &Run, write: OpId) -> bool {
 fn endpoints(run: &Run, cause: &Cause) -> Vec<Endpoint> {
     let of_nodes = |nodes: &[NodeId]| nodes.iter().map(|node| (*node).into()).collect();
     match cause {
-        Cause::Down(nodes) => of_nodes(nodes),
+        Cause::Down(nodes) | Cause::Overloaded(nodes) => of_nodes(nodes),
         Cause::Cuts(links) => links.concat(),
         Cause::Fault(fault) => fault.place.into_iter().flatten().collect(),
         Cause::Unreachable { from, to, .. } => [&from[..], to].concat(),
@@ -357,9 +425,16 @@ fn endpoints(run: &Run, cause: &Cause) -> Vec<Endpoint> {
             let faults = script.filter(|step| one.fault.as_ref().is_some_and(|fault| fault.from == step.at));
             faults.flat_map(|step| step.action.endpoints()).chain([one.old.into(), one.new.into()]).collect()
         }
-        Cause::Destroyed(lost) => {
-            of_nodes(&[lost.node, lost.wiped_holder(run.session.cluster()).unwrap_or(lost.node)])
-        }
+        Cause::Destroyed(_, LossReason::ResyncedAfterWipe(nodes)) => of_nodes(nodes),
+        Cause::Destroyed(
+            _,
+            LossReason::Wiped(node)
+            | LossReason::Resynced(node)
+            | LossReason::Unflushed(node)
+            | LossReason::NeverStored(node)
+            | LossReason::TombstoneExpired(node)
+            | LossReason::OlderValueWon(node),
+        ) => of_nodes(&[*node]),
         Cause::Shard(key) => of_nodes(&run.shards().unwrap().holder(*key).unwrap().shard.members),
         Cause::Leaderless(why) => match *why {
             Leaderless::Held(node) | Leaderless::CutOff { leader: node, .. }
@@ -371,6 +446,9 @@ fn endpoints(run: &Run, cause: &Cause) -> Vec<Endpoint> {
             // The caption of an election names its leading candidate.
             _ => of_nodes(&run.voters()),
         },
+        &Cause::Missed { write, read, miss: Miss::Cached(Some(ref earlier)) } => {
+            endpoints(run, &Cause::Missed { write, read, miss: (**earlier).clone() })
+        }
         Cause::Missed { miss: Miss::Wiped(node), .. } => of_nodes(&[*node]),
         Cause::Missed { miss: Miss::Failover(one), .. } => of_nodes(&[one.new]),
         Cause::Missed { miss: Miss::Deposed(nodes, _) | Miss::Dropped(nodes, ..), .. } => of_nodes(nodes),
@@ -384,17 +462,12 @@ fn is_candidate(node: &netsplit_sim::frame::NodeFrame) -> bool {
 
 pub(super) fn check_names(run: &Run, status: &Status) -> Check {
     let text = plain(&status.text);
-    let gives_reason = text.contains("because") || status.text.contains("»:") || text.contains(" while ");
     if status.causes.is_empty() {
-        let is_excused = !gives_reason
-            || status.why.is_none()
-            || run.is_watched
-            || text.ends_with("already acknowledged.")
-            || text.contains("is violated");
-        return if is_excused {
-            Check::NoCase
-        } else {
-            Check::Violated("Its reason has no cause.".to_owned())
+        return match status.claim {
+            Some(Claim::Unserved(_, link) | Claim::Stale(link)) if link != Link::Alone => {
+                Check::Violated("Its reason has no cause.".to_owned())
+            }
+            _ => Check::NoCase,
         };
     }
     let known: Vec<Endpoint> = status.causes.iter().flat_map(|cause| endpoints(run, cause)).collect();

@@ -6,15 +6,14 @@ use netsplit_sim::trace::{Event, EventKind};
 
 use super::super::recount::is_fault_or_repair;
 use super::evidence::{events, operations};
-use super::phrases::{FATES, IS_LEADER, IS_PRIMARY, REQUESTS, has_any};
+use super::phrases::{IS_LEADER, IS_PRIMARY};
 use super::stepper::Step;
 use super::*;
-use crate::state::run::causes::cause::Cause;
+use crate::explain::finding::step::Fact;
 
 pub(super) const ONCE: &str = "no two steps have the same event";
 pub(super) const REQUEST_ONCE: &str = "no two steps tell the same request";
 pub(super) const IN_ORDER: &str = "the steps are in the order of their events";
-pub(super) const OWN_REASON: &str = "a step's reason isn't the headline about another event";
 pub(super) const ROLE: &str = "a step's role is true at its event";
 pub(super) const NAMES: &str = "a step has the names that the map shows at it";
 
@@ -22,17 +21,12 @@ fn kind(run: &Run, step: &Step) -> Option<EventKind> {
     Some(run.session.cluster().trace().get(step.event?.index())?.kind)
 }
 
-/// The request that a step tells: that of its event, or else the one that its client finished at that moment.
+/// The request that a step tells, unless it only marks the end of a pause or a switch.
 pub(super) fn request<'a>(run: &'a Run, step: &Step) -> Option<&'a Operation> {
-    let is_told = |one: &&Operation| step.text.starts_with(run.names.client(one.client));
-    let own = match kind(run, step)? {
-        EventKind::Returned { op } | EventKind::Invoked { op } => operations(run).get(op.index()),
-        _ => None,
-    };
-    let ended = || operations(run).iter().rev().filter(|one| one.returned == Some(step.at)).find(is_told);
-    own.filter(is_told)
-        .or_else(ended)
-        .filter(|_| has_any(&step.text, &REQUESTS) && !has_any(&step.text, &FATES))
+    let op = step.request.filter(|_| {
+        step.event.is_some() && matches!(step.fact, Fact::Request { .. } | Fact::ReachedOnly(..))
+    })?;
+    operations(run).get(op.index())
 }
 
 /// The step of the script that a step tells.
@@ -51,19 +45,14 @@ pub(super) fn check_place(run: &Run, step: &Step, earlier: &[Step]) -> [(&'stati
         Some(other) => Check::Violated(format!("“{}” follows “{}”.", step.text, other.text)),
         None => Check::Holds,
     };
-    let is_loss = |step: &Step| step.text.ends_with(" lost");
+    let loss = |step: &Step| matches!(step.fact, Fact::Lost(_)).then(|| step.why.clone());
     let (own_op, own_event) = (op(step), event(step));
     let is_later = |other: &Step| {
         other.at > step.at || other.at == step.at && own_event.is_some() && event(other) > own_event
     };
     [
         // A loss is the consequence of an event, such as a wipe, and not that event again.
-        (
-            ONCE,
-            none(&|other| {
-                step.event.is_some() && other.event == step.event && is_loss(other) == is_loss(step)
-            }),
-        ),
+        (ONCE, none(&|other| step.event.is_some() && other.event == step.event && loss(other) == loss(step))),
         (REQUEST_ONCE, if own_op.is_some() { none(&|other| op(other) == own_op) } else { Check::NoCase }),
         (IN_ORDER, none(&is_later)),
     ]
@@ -73,23 +62,6 @@ pub(super) fn check_place(run: &Run, step: &Step, earlier: &[Step]) -> [(&'stati
 fn places(run: &Run) -> impl Iterator<Item = &str> {
     let nodes = run.frame.nodes.iter().map(|node| run.names.node(node.id));
     nodes.chain(run.names.sites.iter().map(String::as_str)).chain(sequences::CITIES)
-}
-
-/// The headline is about a step's event if it is about the same request, fault or loss, or if it shares a name with the step.
-pub(super) fn check_reason(run: &Run, step: &Step, headline: &Status) -> Check {
-    if step.event.is_none() || step.reason.is_empty() {
-        return Check::NoCase;
-    }
-    let mut names = places(run).chain(run.names.clients.iter().map(String::as_str));
-    let is_fault = |cause: &Cause| matches!(cause, Cause::Fault(fault) if fault.from == step.at);
-    let is_request = |op| request(run, step).is_some_and(|one| one.id == op);
-    let is_own = step.reason != words(&headline.text)
-        || headline.causes.iter().any(is_fault)
-        || run.is_watched && request(run, step).is_some()
-        || headline.tone == Tone::Lost && has_any(&step.text, &FATES)
-        || matches!(headline.why, Some(Subject::StaleRead(op) | Subject::Unserved(op)) if is_request(op))
-        || names.any(|name| has_word(&step.text, name) && has_word(&step.reason, name));
-    Check::that(is_own, || format!("{} {}", step.lead, step.reason))
 }
 
 pub(super) fn check_role(run: &Run, step: &Step) -> Check {
@@ -129,7 +101,7 @@ pub(super) fn check_names(run: &Run, step: &Step) -> Check {
     let shown: Vec<&str> = sites.chain(run.frame.nodes.iter().map(|node| run.node_name(node.id))).collect();
     let stray = places(run).find(|name| has_word(&step.text, name) && !shown.contains(name));
     // A count of lost writes can have the event of the fault that destroyed them.
-    let missing = match action.filter(|_| !step.text.starts_with(char::is_numeric)).map(|one| one.action) {
+    let missing = match action.filter(|_| !matches!(step.fact, Fact::Lost(_))).map(|one| one.action) {
         Some(StepAction::Do(
             Action::Crash(node)
             | Action::Wipe(node)

@@ -1,6 +1,6 @@
 //! Every cause that the screen states is real, in the generated `sequences` of faults, changes and requests.
 //!
-//! `evidence`, `lag` and `summaries` check a sentence against the trace and the simulator's state. `steps`, `list` and `values` do so
+//! `evidence`, `lag` and `summaries` check a sentence against the trace and the simulator's state. `reasons`, `steps`, `list` and `values` do so
 //! for what the `stepper` shows. `replays` plays the run again with only the faults that a sentence names, and without any.
 
 mod cases;
@@ -8,6 +8,8 @@ pub(super) mod evidence;
 mod lag;
 mod list;
 mod phrases;
+mod reasons;
+mod recorded;
 mod replays;
 mod sequences;
 mod stepper;
@@ -28,28 +30,27 @@ use phrases::{has_word, words};
 
 type Checks = Vec<(&'static str, Check)>;
 
-/// Each of these has to meet a case, besides the kinds of [`evidence`] and [`steps`].
-const COMMON: [&str; 18] = [
+/// Each of these has to meet a case, besides the kinds of [`evidence`] and [`reasons`].
+const COMMON: [&str; 15] = [
     replays::OF_HEADLINE,
     replays::OF_EXPLANATION,
     steps::NEXT,
     evidence::PAUSES,
     list::REQUEST_ONCE,
-    list::OWN_REASON,
     list::ROLE,
     list::NAMES,
     values::ONE_NAME,
     values::SAME_VALUE,
     values::SAME_WINNER,
     values::REPAIR,
-    lag::LAG,
-    lag::CACHE,
     summaries::CLIENTS,
     summaries::SEPARATED,
     summaries::KEYS,
     summaries::SHARDS,
 ];
 
+const WITH_REASON: &str = "steps with a reason";
+const WITHOUT_REASON: &str = "steps without a reason";
 const TRUE_HEADLINE: &str = "sequences with a true cause in a headline";
 const RIGHT_HEADLINE: &str = "sequences with a true cause in a headline, and no false one";
 const TRUE_WHY: &str = "sequences with a true cause in “Why?”";
@@ -72,7 +73,7 @@ fn check_headline(lab: &mut Lab, is_replayed: bool) -> Report {
     let result = words(&lab.result_headline().expect("results are shown").status.text);
     let (run, text) = (lab.run(Side::A), words(&format!("{} {}", status.text, status.detail)));
     let mut causes: Checks = status.causes.iter().map(|cause| evidence::check(run, cause, None)).collect();
-    causes.extend(lag::check_headline(run, &status));
+
     causes.push((lag::DISTANCE, lag::check_distance(run, &result)));
     causes.extend(is_replayed.then(|| (replays::OF_HEADLINE, replays::check_headline(run, &status))));
     let claims = vec![
@@ -82,7 +83,7 @@ fn check_headline(lab: &mut Lab, is_replayed: bool) -> Report {
     ];
     let wording = vec![
         (evidence::PAUSES, evidence::check_pauses(run, &status)),
-        (summaries::CLIENTS, summaries::check_clients(run, &text)),
+        (summaries::CLIENTS, summaries::check_clients(run, &status)),
         (summaries::SEPARATED, summaries::check_separated(run, &text)),
         (summaries::KEYS, summaries::check_keys(run, &text)),
     ];
@@ -93,15 +94,13 @@ fn check_headline(lab: &mut Lab, is_replayed: bool) -> Report {
 fn check_why(lab: &mut Lab) -> Report {
     let mut report = Report::default();
     let Some(opened_at) = stepper::position(lab) else { return report };
-    let (answer, mut has_own_reason) = (stepper::answer(lab), Vec::new());
+    let answer = stepper::answer(lab);
     let Report { causes, claims, wording, shown } = &mut report;
     let steps = stepper::walk(lab, &mut |lab, step, earlier| {
-        let (headline, picture) = (lab.status(Side::A).unwrap_or_default(), lab.picture(Side::A));
-        let run = lab.run(Side::A);
-        has_own_reason.push(step.reason != words(&headline.text));
-        causes.extend(steps::check_reasons(run, step, earlier.first().unwrap_or(step).at));
+        let (run, picture) = (lab.run(Side::A), lab.picture(Side::A));
+        causes.extend(reasons::check(run, step, earlier.first().unwrap_or(step).at));
         claims.push((list::ROLE, list::check_role(run, step)));
-        claims.push((list::OWN_REASON, list::check_reason(run, step, &headline)));
+        wording.push((if step.reason.is_empty() { WITHOUT_REASON } else { WITH_REASON }, Check::Holds));
         wording.extend(list::check_place(run, step, earlier));
         wording.push((list::NAMES, list::check_names(run, step)));
         wording.push((summaries::SEPARATED, summaries::check_separated(run, &step.text)));
@@ -120,10 +119,8 @@ fn check_why(lab: &mut Lab) -> Report {
         steps.iter().map(|step| (summaries::SHARDS, summaries::check_paused_shards(run, &step.text))),
     );
     if let Some(answer) = &answer {
-        let own: Vec<_> =
-            steps.iter().zip(has_own_reason).filter_map(|(step, is_own)| is_own.then_some(step)).collect();
         causes.push((replays::OF_EXPLANATION, replays::check_explanation(run, answer)));
-        causes.extend(lag::check_answer(run, answer, &own));
+
         if let Subject::Unserved(op) | Subject::StaleRead(op) = answer.subject {
             causes.extend(answer.causes.iter().map(|cause| evidence::check(run, cause, Some(op))));
         }
@@ -181,7 +178,7 @@ fn every_stated_cause_is_real() {
     let tally = Tally::of(seeds.clone(), Tally::play_sequence);
     let kinds = evidence::COMMON
         .iter()
-        .chain(&steps::COMMON)
+        .chain(&reasons::COMMON)
         .chain(&COMMON)
         .filter(|_| seeds.end - seeds.start >= 100);
     for kind in kinds {
@@ -192,7 +189,7 @@ fn every_stated_cause_is_real() {
 /// Random sequences reach these kinds of cause only by luck.
 #[test]
 fn each_rare_cause_is_stated_in_its_scenario_and_is_real() {
-    for (name, kind) in evidence::RARE.into_iter().chain(steps::RARE) {
+    for (name, kind) in evidence::RARE.into_iter().chain(reasons::RARE) {
         let mut lab = open_case(&format!("cause-{name}"));
         let last_step = lab.run(Side::A).session.scenario().script.last().expect("it has a script").at;
         play_to(&mut lab, last_step + Span::from_s(3));

@@ -2,32 +2,14 @@
 
 use crate::state::page::emphasis::plain;
 
-/// Each blames replication lag.
-pub(super) const LAG: [&str; 6] = [
-    "takes time to arrive",
-    "eplication lag",
-    "replicas late",
-    "before they reach every replica",
-    "was lagging",
-    "before the write had reached",
-];
-/// It follows the number of writes that lag has lost.
-pub(super) const LOST_TO_LAG: &str = " to replication lag";
-pub(super) const CACHE: &str = "cache";
 /// Each follows the name of a node that has the role.
 pub(super) const IS_LEADER: &str = ", the leader,";
 pub(super) const IS_PRIMARY: &str = ", the primary,";
-/// A step about a request has one of these, and one about a write's later fate has one of [`FATES`].
-pub(super) const REQUESTS: [&str; 3] = [" read", " write", " wrote"];
-pub(super) const FATES: [&str; 3] = [OVERWRITTEN, " lost", " discarded"];
-pub(super) const OVERWRITTEN: &str = "overwritten";
 /// Each precedes a value.
 pub(super) const BEFORE_VALUE: [&str; 5] = [" = ", "write of ", " read ", " wrote ", " by "];
 pub(super) const BEHIND: &str = " behind";
-pub(super) const REPAIRS: [&str; 3] = ["read repair", "hint", "anti-entropy"];
+
 pub(super) const SEPARATES: &str = "partition separate";
-/// Each says that clients get no service.
-pub(super) const UNSERVED: [&str; 3] = ["n’t being served", "can’t write", " cut off from "];
 /// Each precedes the shards whose writes have paused.
 pub(super) const SHARDS_PAUSED: [&str; 3] = ["Writes to ", "Writes are paused on ", "Writes resumed on "];
 pub(super) const SLOWER: &str = "Writes are slower";
@@ -40,10 +22,6 @@ pub(super) const SHARDS: &str = " shards";
 /// A text as a wide screen shows it, with ordinary spaces.
 pub(super) fn words(text: &str) -> String {
     plain(text).replace('\u{a0}', " ")
-}
-
-pub(super) fn has_any(text: &str, phrases: &[&str]) -> bool {
-    phrases.iter().any(|phrase| text.contains(phrase))
 }
 
 pub(super) fn has_word(text: &str, word: &str) -> bool {

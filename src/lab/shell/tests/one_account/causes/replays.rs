@@ -13,7 +13,7 @@ use super::super::recount::{DEADLINE, is_acknowledged_write, is_stale};
 use super::evidence::takeovers;
 use super::stepper::{Answer, Look};
 use super::*;
-use crate::state::page::emphasis::plain;
+use crate::results::status::claim::{Claim, Extent, Link};
 use crate::state::run::causes::cause::{Cause, Mishap};
 
 pub(super) const OF_HEADLINE: &str = "the headline's faults alone cause its outcome, and it needs a fault";
@@ -130,12 +130,12 @@ pub(super) fn check_headline(run: &Run, status: &Status) -> Check {
             Cause::Leaderless(Leaderless::NoMajority { .. } | Leaderless::Waits { .. }) | Cause::Shard(_)
         )
     };
+    let gives_reason = matches!(
+        status.claim,
+        Some(Claim::Unserved(_, Link::Because) | Claim::Stale(Link::Because) | Claim::Outage)
+    );
     let outcome: fn(&Session, Time) -> bool = match status.why {
-        _ if !script.iter().any(is_blamed)
-            || !plain(&status.text).contains("because") && !status.text.contains("»:") =>
-        {
-            return Check::NoCase;
-        }
+        _ if !script.iter().any(is_blamed) || !gives_reason => return Check::NoCase,
         Some(Subject::StaleRead(_)) => has_long_lag,
         Some(Subject::Unserved(_)) => has_unserved,
         _ if status.causes.iter().any(is_outage) && status.tone == Tone::Failed => has_unserved,
@@ -158,8 +158,9 @@ pub(super) fn check_headline(run: &Run, status: &Status) -> Check {
     };
     // Clients that compete for a lock wait without any fault, but some of them get it.
     let is_lock = run.session.profile().coordinator == Coordinator::LockHolder;
-    let without_any =
-        if is_lock || plain(&status.text).starts_with("No write") { has_no_write } else { outcome };
+    let stops_writes = matches!(&status.claim, Some(Claim::Unserved(problem, _)) if problem.extent == Extent::AllWrites)
+        || status.causes.iter().any(|cause| matches!(cause, Cause::Leaderless(Leaderless::Waits { .. })));
+    let without_any = if is_lock || stops_writes { has_no_write } else { outcome };
     // Which keys are read when is a matter of chance, so the replay's longest lag may be shorter.
     let is_stale = matches!(status.why, Some(Subject::StaleRead(_)));
     let outcome = |session: &Session, since| {

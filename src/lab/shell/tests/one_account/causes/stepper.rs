@@ -1,9 +1,11 @@
-//! Operates the stepper, and reads what it shows as plain values. No other file of `causes` knows the stepper's types.
+//! Operates the stepper, and reads what it shows as plain values.
 
-use netsplit_sim::ids::EventId;
+use netsplit_sim::ids::{EventId, OpId};
 
 use super::*;
 pub(super) use crate::explain::finding::bars::Look;
+use crate::explain::finding::reasons::Reason;
+use crate::explain::finding::step::Fact;
 use crate::state::run::causes::Subject;
 use crate::state::run::causes::cause::Cause;
 use crate::state::views::Start;
@@ -12,6 +14,10 @@ pub(super) struct Step {
     pub(super) at: Time,
     /// `None` if it describes the present.
     pub(super) event: Option<EventId>,
+    pub(super) fact: Fact,
+    pub(super) node: Option<NodeId>,
+    pub(super) request: Option<OpId>,
+    pub(super) why: Option<Reason>,
     /// Its line in the list.
     pub(super) text: String,
     pub(super) lead: String,
@@ -42,6 +48,10 @@ pub(super) fn wait_for_steps(lab: &mut Lab) {
 /// Clicks the headline's “Why?”.
 pub(super) fn open(lab: &mut Lab) {
     let why = lab.status(Side::A).and_then(|status| status.why);
+    open_at(lab, why);
+}
+
+pub(super) fn open_at(lab: &mut Lab, why: Option<Subject>) {
     lab.apply(|lab| lab.workspace.open_steps(Side::A, why, Start::First));
     wait_for_steps(lab);
 }
@@ -73,7 +83,18 @@ pub(super) fn walk(lab: &mut Lab, visit: &mut dyn FnMut(&mut Lab, &Step, &[Step]
         let (finding, index) = lab.steps().expect("it stays open");
         let own = &finding.steps[index];
         let [text, lead, reason] = [&own.text, &own.detail.lead, &own.detail.reason].map(|text| words(text));
-        let step = Step { at: own.at, event: own.event, text, lead, reason };
+        let (fact, why) = (own.fact.clone(), own.detail.why.clone());
+        let step = Step {
+            at: own.at,
+            event: own.event,
+            fact,
+            node: own.node(),
+            request: own.request(),
+            why,
+            text,
+            lead,
+            reason,
+        };
         visit(lab, &step, &steps);
         steps.push(step);
         if !lab.apply(|lab| lab.works.turn(&mut lab.workspace, true)) {

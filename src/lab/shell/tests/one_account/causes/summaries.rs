@@ -6,7 +6,7 @@ use netsplit_sim::history::{CallKind, Operation};
 
 use super::super::recount::{DEADLINE, is_change, is_fault_or_repair};
 use super::evidence::{operations, talks};
-use super::phrases::{self, SEPARATES, SHARDS_PAUSED, UNSERVED, has_any, numbers_before};
+use super::phrases::{self, SEPARATES, SHARDS_PAUSED, numbers_before};
 use super::*;
 use crate::state::run::causes::cause::Cause;
 
@@ -81,16 +81,14 @@ fn covers(run: &Run, text: &str, clients: &[ClientId]) -> Check {
     })
 }
 
-/// `text` has both lines of the headline.
-pub(super) fn check_clients(run: &Run, text: &str) -> Check {
-    let is_about_clients = text.contains(phrases::CLIENTS)
-        || present_clients(run).any(|client| text.starts_with(run.names.client(client)));
-    if !is_about_clients || !has_any(text, &UNSERVED) || run.is_watched {
+pub(super) fn check_clients(run: &Run, status: &Status) -> Check {
+    let named = super::super::screen::unserved_clients(status);
+    if named.is_empty() || run.is_watched {
         return Check::NoCase;
     }
-    let unserved: Vec<ClientId> =
-        present_clients(run).filter(|client| is_unwritable(run, &|one| one.client == *client)).collect();
-    covers(run, text, &unserved)
+    let mut others = present_clients(run).filter(|client| !named.contains(client));
+    let missing = others.find(|client| is_unwritable(run, &|one| one.client == *client));
+    Check::that(missing.is_none(), || format!("It leaves out {missing:?}."))
 }
 
 /// A side without a node has only its clients to go by.

@@ -6,9 +6,10 @@ use netsplit_sim::ids::Key;
 use netsplit_sim::trace::{Event, EventKind};
 
 use super::evidence::{operations, path};
-use super::phrases::{BEHIND, OVERWRITTEN, REPAIRS, has_any, number_of, values_in};
+use super::phrases::{BEHIND, number_of, values_in};
 use super::stepper::{Answer, Look, Step};
 use super::*;
+use crate::explain::finding::step::Fact;
 use crate::map::picture::MapPicture;
 use crate::state::run::values::{Look as TileLook, ValueTile};
 
@@ -65,7 +66,7 @@ pub(super) fn check_winner(
         _ => None,
     };
     let shown: Vec<u64> = tiles.filter_map(winner).collect();
-    if shown.is_empty() || !step.text.contains(OVERWRITTEN) {
+    if shown.is_empty() || !matches!(step.fact, Fact::Overwritten(_)) {
         return Check::NoCase;
     }
     let texts = earlier.iter().chain([step]).map(|one| &one.text).chain([&step.lead, &step.reason]);
@@ -144,9 +145,8 @@ pub(super) fn check_repairs(run: &Run, steps: &[Step]) -> Check {
     let (span, mut check) = (steps[0].at..=steps[steps.len() - 1].at, Check::NoCase);
     for (at, node) in own.filter_map(|read| repair_before(run, read)).filter(|(at, _)| span.contains(at)) {
         let names_it = |step: &Step| {
-            let text = format!("{} {}", step.text, step.reason);
-            has_any(&text, &REPAIRS)
-                && (step.at == at || step.at > at && has_word(&step.text, run.node_name(node)))
+            matches!(step.fact, Fact::CaughtUp(_))
+                && (step.at == at || step.at > at && step.node == Some(node))
         };
         if !steps.iter().any(names_it) {
             return Check::Violated(format!(
