@@ -120,12 +120,9 @@ impl Guarantees for Settings {
             (_, Failover::SplitBrain) => {
                 "Without epochs there can be two primaries (split brain), and each misses the other’s writes."
             }
-            (Promise::Linearizable, Failover::ManualAsync | Failover::Lossy) if self.required_acks() == 0 => {
-                "Replication is asynchronous, so after a failover both the new primary and the old one can return stale data."
-            }
-            (Promise::Linearizable, Failover::Lossy) if !self.in_sync => {
-                "Too few backups acknowledge each write, so after a failover both the new primary and the old one can return stale \
-                 data."
+            (Promise::Linearizable, Failover::ManualAsync | Failover::Lossy) if !self.confirms_reads(self.reads) => {
+                "A replaced primary can keep serving reads, and a new one can be missing acknowledged writes. Both then return \
+                 stale data."
             }
             (_, Failover::ManualAsync | Failover::Lossy) if self.required_acks() == 0 => {
                 "Replication is asynchronous, so an acknowledged write is lost if the primary is replaced before a backup has it."

@@ -28,7 +28,10 @@ pub(crate) fn word(run: &Run, played: &Scenario, step: &mut Step) {
     if let Fact::Change(change) = step.fact {
         let action = &played.script[change.step].action;
         let (text, node) = of_action(run, action, change, step.event).unzip();
-        step.text = text.unwrap_or_else(|| capitalised(&run.describe_change(change)));
+        step.text = match text {
+            _ if run.is_no_op(change) => capitalised(&run.describe_mark(change)),
+            text => text.unwrap_or_else(|| capitalised(&run.describe_change(change))),
+        };
         step.flag = change_title(run, played, change);
         step.place = node.flatten().map(|node| [node.into(); 2]).or(match action.endpoints()[..] {
             [one] => Some([one; 2]),

@@ -81,6 +81,7 @@ texts! {
     was_slow(client, kind, time) = "{client}’s {kind} took {time}";
     has_no_result(client, kind) = "{client}’s {kind} ended without a result";
     not_served_because(reason) = "The request isn’t served, because {reason}.";
+    was_not_served_because(reason) = "The request wasn’t served, because {reason}.";
     longest_part(part, time) = "Its longest step was “{part}”, which took {time}.";
     refusal(why) = " The reason given was “{why}”.";
     outcome_unknown(client) = " {client} can’t know whether it took effect.";

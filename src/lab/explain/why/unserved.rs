@@ -61,6 +61,11 @@ pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Op
                 to: until,
                 ..Bar::of_state(run, node, Look::Plain, since, &what)
             };
+            let ended = obstacle
+                .fault
+                .as_ref()
+                .filter(|fault| fault.to <= run.session.now())
+                .map(|fault| fault.kind.clone());
             finding.bars.extend(
                 obstacle
                     .fault
@@ -70,12 +75,19 @@ pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Op
             );
             finding.waits = obstacle.waits;
             if obstacle.evidence == Evidence::Own {
-                let pause = if let [Cause::Fault(fault)] = &obstacle.causes[..] { Some(fault) } else { None };
-                // The reason is in the present tense, so a pause that is over keeps the trace's own sentences.
-                if pause.is_none_or(|pause| pause.to > run.session.now()) {
-                    // The reason already says where the request stopped, and names the pause.
-                    sentences.drain(..sentences.len().saturating_sub(usize::from(pause.is_none())));
-                    sentences.insert(0, texts::not_served_because(run.clauses(&obstacle.causes)));
+                let is_pause = matches!(obstacle.causes[..], [Cause::Fault(_)]);
+                let reason = match (ended, &obstacle.causes[0]) {
+                    (None, _) => Some(texts::not_served_because(run.clauses(&obstacle.causes))),
+                    (Some(fault), Cause::Down(_) | Cause::Unreachable { .. } | Cause::ResponsesLost(_)) => {
+                        Some(texts::was_not_served_because(run.past_fault(&fault)))
+                    }
+                    // The trace's own sentences already name a pause in the past tense.
+                    (Some(_), _) => None,
+                };
+                if let Some(reason) = reason {
+                    // The reason already says where the request stopped, and names a pause.
+                    sentences.drain(..sentences.len().saturating_sub(usize::from(!is_pause)));
+                    sentences.insert(0, reason);
                 }
                 finding.causes = obstacle.causes;
             }

@@ -33,12 +33,15 @@ impl Run {
         if self.viewpoint.is_some() { Vec::new() } else { self.grouped_steps(Time::MAX) }
     }
 
+    /// Whether a change is a single step that found nothing to do.
+    pub(crate) fn is_no_op(&self, change: Change) -> bool {
+        change.first_step == change.step && self.session.no_op_steps().any(|step| step == change.step)
+    }
+
     pub fn describe_mark(&self, mark: Change) -> String {
         let is_gesture = self.is_gesture(&self.session.scenario().script[mark.step]);
         // Only a step's own description says that it changed nothing.
-        let is_no_op =
-            mark.first_step == mark.step && self.session.no_op_steps().any(|step| step == mark.step);
-        if is_gesture && !is_no_op {
+        if is_gesture && !self.is_no_op(mark) {
             self.describe_change(mark)
         } else {
             self.session.describe_step_with(mark.step, &self.map_names())

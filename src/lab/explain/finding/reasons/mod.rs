@@ -125,6 +125,7 @@ pub(crate) enum Principle {
 
 pub(super) fn of(run: &Run, played: &Scenario, step: &Step) -> Option<Reason> {
     let principle = match &step.fact {
+        Fact::Change(one) if run.is_no_op(*one) => return None,
         Fact::Change(one) => of_change(&played.script[one.step].action)?,
         &Fact::TimedOut { silence, is_first } => {
             let sequel = || Sequel { is_pre_vote: !becomes_candidate(run, step), is_first };
@@ -210,10 +211,13 @@ fn becomes_candidate(run: &Run, timeout: &Step) -> bool {
 
 fn stepped_down(run: &Run, note: EventId) -> Option<Reason> {
     let cluster = run.session.cluster();
-    if cluster.bases(note).any(|basis| basis == Basis::NoMajority) {
+    let cause = |event: EventId| cluster.trace().get(event.index()).map(|event| event.cause);
+    let handled = cause(note)?;
+    // The handler may have made further notes before it recorded its basis.
+    let mut bases = cluster.bases_from(note).iter().take_while(|(event, _)| cause(*event) == Some(handled));
+    if bases.any(|(_, basis)| *basis == Basis::NoMajority) {
         return Some(Reason::LostMajority);
     }
-    let handled = cluster.trace().get(note.index())?.cause;
     let EventKind::Delivered { from, to, .. } = cluster.trace().get(handled.index())?.kind else {
         return None;
     };

@@ -98,14 +98,10 @@ impl<'a> Past<'a> {
 
     fn heartbeats(&self, since: EventId) -> Vec<(EventId, NodeId)> {
         let run = self.run;
-        self.received(since, |label| match run.roles.election_timer {
-            Some(_) => run.roles.mechanism(label).is_some(),
-            None => run
-                .session
-                .about()
-                .messages
-                .get(usize::from(label))
-                .is_some_and(|kind| ["Heartbeat", "NoPrimary"].contains(&kind.name)),
+        self.received(since, |label| {
+            let name = run.session.about().messages.get(usize::from(label)).map(|kind| kind.name);
+            matches!(name, Some("Heartbeat" | "NoPrimary"))
+                || run.elects_leaders() && run.roles.mechanism(label).is_some()
         })
     }
 

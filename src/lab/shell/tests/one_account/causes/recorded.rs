@@ -89,7 +89,7 @@ fn a_backup_that_suspects_another_backup_has_not_timed_out() {
     let told = explain("backup-suspects-backup", 8_000, of_headline);
     assert_told(
         &told,
-        &["London timed out, because it had received no heartbeat from Ashburn for 6"],
+        &["London timed out, because it had received no heartbeat from Ashburn for 570 ms"],
         &["109 ms"],
     );
 }
@@ -119,7 +119,7 @@ fn a_log_that_comes_from_a_backup_is_not_the_primarys() {
 #[test]
 fn an_overwrite_is_one_step() {
     let told = explain("overwrite-twice", 6_500, of_headline);
-    assert_eq!(told.iter().filter(|text| text.contains("overwritten")).count(), 1, "{told:#?}");
+    assert_eq!(told.iter().filter(|text| text.contains("overwritten by")).count(), 1, "{told:#?}");
 }
 
 #[test]
@@ -127,7 +127,7 @@ fn a_timeout_that_is_shorter_than_the_round_trip_is_named() {
     let client = "pace = { kind = 'open', per_second = 8 }\ntimeout_ms = 30";
     let mut lab = cities("name = 'quorum', r = 2, w = 2, timeout_ms = 440", client, "", 3_000);
     assert!(
-        said(&mut lab).contains("because the client timeout of 30 ms is shorter than the round trips"),
+        said(&mut lab).contains("because the client timeout of 30.0 ms is shorter than the round trips"),
         "{}",
         said(&mut lab)
     );
@@ -136,9 +136,12 @@ fn a_timeout_that_is_shorter_than_the_round_trip_is_named() {
 #[test]
 fn a_deposed_primarys_stale_read_is_not_explained_by_lost_writes() {
     let script = "{ at = '2s', action = 'isolate', site = 'Ashburn' }";
-    let mut lab = cities(ASYNCHRONOUS, STEADY, script, 6_000);
-    let told = walk(&mut lab, |lab| lab.run(Side::A).account.stale.last().copied().map(Subject::StaleRead));
-    assert!(told.last().unwrap().ends_with("can return stale data."), "{told:#?}");
+    let mut lab = cities(&format!("{ASYNCHRONOUS}, reads = 'unconfirmed'"), STEADY, script, 6_000);
+    let told = walk(&mut lab, |lab| {
+        let run = lab.run(Side::A);
+        run.account.stale.iter().rfind(|op| run.operation(**op).unwrap().client == ClientId(0)).map(|op| Subject::StaleRead(*op))
+    });
+    assert_told(&told[told.len() - 1..], &["kept serving reads after London had replaced it", "a replaced primary can keep serving reads"], &["lost"]);
 }
 
 #[test]
@@ -162,7 +165,7 @@ fn a_forced_promotion_is_one_step() {
 
 #[test]
 fn a_candidates_retry_is_not_a_timeout() {
-    let script = "{ at = '2s', action = 'crash', node = 'n1' }, { at = '2s', action = 'crash', node = 'n2' }, { at = '6s', action = 'slow', node = 'n3', times = 2 }";
+    let script = "{ at = '2s', action = 'crash', node = 'n1' }, { at = '2s', action = 'crash', node = 'n2' }, { at = '6s', action = 'cut', between = ['n1', 'n3'] }";
     let raft = "name = 'raft', timeout_ms = 600, spread_ms = 600, heartbeat_ms = 100, first_leader = 'n1'";
     let told = walk(&mut cities(raft, STEADY, script, 10_000), |_| None);
     assert_eq!(told.iter().filter(|text| text.starts_with("Tokyo timed out")).count(), 1, "{told:#?}");
@@ -185,4 +188,63 @@ fn heal_is_not_offered_for_cuts_that_are_hidden_and_harmless() {
     lab.act(Action::Crash(NodeId(0)));
     play_on(&mut lab, 100);
     assert!(crate::results::status::can_heal(lab.run(Side::A)));
+}
+
+// TEMPORARY
+#[test]
+#[ignore]
+fn dump() {
+    let mut files: Vec<_> =
+        std::fs::read_dir(std::env::var("DUMP").unwrap()).unwrap().map(|one| one.unwrap().path()).collect();
+    files.sort();
+    for path in files {
+        let source = std::fs::read_to_string(&path).unwrap();
+        let mut lab = lab();
+        assert!(lab.load(netsplit_scenario::format::text::parse(&source).unwrap()));
+        let ms: u64 = source.lines().next().unwrap()[2..].parse().unwrap();
+        play_to(&mut lab, Time(ms * 1_000_000));
+        let status = lab.status(Side::A).unwrap();
+        println!(
+            "\n== {path:?}\n{}\nHEADLINE {} | {}",
+            source.lines().nth(1).unwrap(),
+            words(&status.text),
+            words(&status.detail)
+        );
+        if std::env::var("OPS").is_ok() {
+            let run = lab.run(Side::A);
+            for one in &run.session.cluster().history().operations {
+                if !one.outcome.is_success() {
+                    println!("{one:?} {:?}", run.obstacle(one.id));
+                }
+            }
+        }
+        let mut tally = Tally::default();
+        tally.add(check_headline(&mut lab, true), &mut [false; 2], &[]);
+        stepper::open(&mut lab);
+        if let Some((finding, _)) = lab.steps() {
+            for step in &finding.steps {
+                println!(
+                    "  {:.0} {} {}",
+                    step.at.as_ms(),
+                    words(&step.detail.lead),
+                    if matches!(step.detail.why, Some(crate::explain::finding::reasons::Reason::Principle(_)))
+                    {
+                        String::new()
+                    } else {
+                        words(&step.detail.reason)
+                    }
+                );
+            }
+            println!(
+                "  ANSWER {} | {} | {}",
+                words(&finding.title),
+                words(&finding.says),
+                words(&finding.terms)
+            );
+        }
+        tally.add(check_why(&mut lab), &mut [false; 2], &[]);
+        for (rule, (_, what)) in &tally.contradictions {
+            println!("  VIOLATED {rule}: {}", what.lines().next().unwrap());
+        }
+    }
 }

@@ -188,6 +188,10 @@ pub(super) fn check_explanation(run: &Run, answer: &Answer) -> Check {
         return Check::NoCase;
     }
     let (original, until) = (*run.operation(op).unwrap(), run.session.now() + DEADLINE * 2);
+    let missed = answer
+        .causes
+        .iter()
+        .find_map(|cause| if let Cause::Missed { write, .. } = cause { run.operation(*write) } else { None });
     // The same request, or with `is_any`, any from about then on.
     let happens = |mut session: Session, is_any: bool| {
         let is_it = |one: &Operation| {
@@ -207,7 +211,17 @@ pub(super) fn check_explanation(run: &Run, answer: &Answer) -> Check {
         let all = operations(&session);
         all.iter().filter(|one| is_it(one)).any(|one| match subject {
             Subject::StaleRead(_) => {
-                one.call.kind() == CallKind::Read && is_served(one.outcome) && is_stale(all, one)
+                let is_missed = |write: &Operation| {
+                    missed
+                        .is_none_or(|missed| (write.client, write.invoked) == (missed.client, missed.invoked))
+                        && is_acknowledged_write(write)
+                        && write.returned_event < one.invoked_event
+                        && write.version > one.version
+                };
+                one.call.kind() == CallKind::Read
+                    && is_served(one.outcome)
+                    && is_stale(all, one)
+                    && (is_any || all.iter().any(is_missed))
             }
             Subject::OverwrittenWrite(_) => overwritten.contains(&one.id),
             Subject::LostWrite(_) => {
