@@ -120,7 +120,9 @@ impl Guarantees for Settings {
             (_, Failover::SplitBrain) => {
                 "Without epochs there can be two primaries (split brain), and each misses the other’s writes."
             }
-            (Promise::Linearizable, Failover::ManualAsync | Failover::Lossy) if !self.confirms_reads(self.reads) => {
+            (Promise::Linearizable, Failover::ManualAsync | Failover::Lossy)
+                if !self.confirms_reads(self.reads) =>
+            {
                 "A replaced primary can keep serving reads, and a new one can be missing acknowledged writes. Both then return \
                  stale data."
             }

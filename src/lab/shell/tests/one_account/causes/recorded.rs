@@ -139,9 +139,17 @@ fn a_deposed_primarys_stale_read_is_not_explained_by_lost_writes() {
     let mut lab = cities(&format!("{ASYNCHRONOUS}, reads = 'unconfirmed'"), STEADY, script, 6_000);
     let told = walk(&mut lab, |lab| {
         let run = lab.run(Side::A);
-        run.account.stale.iter().rfind(|op| run.operation(**op).unwrap().client == ClientId(0)).map(|op| Subject::StaleRead(*op))
+        run.account
+            .stale
+            .iter()
+            .rfind(|op| run.operation(**op).unwrap().client == ClientId(0))
+            .map(|op| Subject::StaleRead(*op))
     });
-    assert_told(&told[told.len() - 1..], &["kept serving reads after London had replaced it", "a replaced primary can keep serving reads"], &["lost"]);
+    assert_told(
+        &told[told.len() - 1..],
+        &["kept serving reads after London had replaced it", "a replaced primary can keep serving reads"],
+        &["lost"],
+    );
 }
 
 #[test]
