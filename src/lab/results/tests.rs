@@ -16,6 +16,7 @@ use netsplit_sim::time::{Span, Time};
 use netsplit_test_seeds::scaled;
 
 use crate::Lab;
+use crate::explain::finding::Finding;
 use crate::explain::finding::bars::Look;
 use crate::explain::finding::evidence::Necessity;
 use crate::map::health::tests::running;
@@ -24,6 +25,7 @@ use crate::shell::tests::driver::Driver;
 use crate::shell::tests::play_on;
 use crate::state::page::emphasis::plain;
 use crate::state::run::Run;
+
 use crate::state::run::causes::unserved::is_unserved;
 use crate::state::run::causes::{Subject, Wait};
 use crate::state::run::side::Side;
@@ -251,7 +253,7 @@ fn assert_blame_survives_replay(lab: &mut Lab, subject: Subject, checked: &mut C
             .filter(|step| run.fault_end(script.len() - 1).is_some() && is_intervention(&step.action));
         assert_eq!(shown, active.map(|step| step.at).as_slice(), "{about}: {why:#?}");
         if active.is_some() {
-            assert!(!happens_without(run, subject, script.len() - 1, now), "{about}: {why:#?}");
+            assert!(!happens_without(run, &why, script.len() - 1, now), "{about}: {why:#?}");
             checked.shards += 1;
         }
         return;
@@ -259,19 +261,13 @@ fn assert_blame_survives_replay(lab: &mut Lab, subject: Subject, checked: &mut C
     assert_eq!(shown, blamed, "{about}: {why:#?}");
     match &why.necessity {
         Necessity::Each(steps) => {
-            assert!(
-                steps.iter().all(|step| !happens_without(run, subject, *step, until)),
-                "{about}: {why:#?}"
-            );
+            assert!(steps.iter().all(|step| !happens_without(run, &why, *step, until)), "{about}: {why:#?}");
             checked.blamed += 1;
         }
         Necessity::Anyway => {
             let fault = (0..script.len())
                 .find(|step| run.fault_end(*step).is_some() && is_intervention(&script[*step].action));
-            assert!(
-                happens_without(run, subject, fault.expect("it has a fault"), until),
-                "{about}: {why:#?}"
-            );
+            assert!(happens_without(run, &why, fault.expect("it has a fault"), until), "{about}: {why:#?}");
             checked.acquitted += 1;
         }
         Necessity::NoFault => {}
@@ -282,7 +278,7 @@ fn assert_blame_survives_replay(lab: &mut Lab, subject: Subject, checked: &mut C
 }
 
 /// Replays the run without one step. These clients don't wait for responses, so they send the same requests at the same times.
-fn happens_without(run: &Run, subject: Subject, step: usize, now: Time) -> bool {
+fn happens_without(run: &Run, why: &Finding, step: usize, now: Time) -> bool {
     let mut scenario = run.session.scenario().clone();
     scenario.script.remove(step);
     let mut replay = Run::of(Session::new(scenario).expect("it is valid"));
@@ -293,10 +289,22 @@ fn happens_without(run: &Run, subject: Subject, step: usize, now: Time) -> bool 
         let mut all = operations(&replay).iter();
         *all.find(|one| (one.client, one.invoked) == (original.client, original.invoked)).expect("it is sent")
     };
-    match subject {
+    match why.subject.expect("it explains something") {
         Subject::Shard(key) => replay.shard_timeline.state(key, now).condition != Condition::Working,
         Subject::Unserved(op) => is_unserved(&same(op), now),
         Subject::StaleRead(op) => {
+            // It has to miss the same write, which is the one that the explanation shows.
+            let is_shown =
+                |write: &&Operation| why.bars.iter().any(|bar| bar.step.request() == Some(write.id));
+            let write = run
+                .missed_writes(&operations(run)[op.index()], usize::MAX)
+                .find(is_shown)
+                .map(|write| same(write.id).id);
+            if write
+                .is_some_and(|write| replay.missed_writes(&same(op), usize::MAX).all(|one| one.id != write))
+            {
+                return false;
+            }
             let (op, window) = (same(op).id, Window { from: Time::ZERO, to: now });
             replay.session.requests(window).iter().any(|read| read.op == op && read.versions_behind > Some(0))
         }

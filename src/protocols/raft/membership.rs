@@ -247,6 +247,7 @@ impl Raft {
             // The leader's own removal is committed, so it tells the others and steps down.
             self.begin_round(context);
             self.become_follower(self.term(), context);
+            context.base_on(Basis::Removed);
         }
     }
 

@@ -24,7 +24,7 @@ pub use crate::model::names::Names;
 pub use step::{Phrasing, step};
 pub(crate) use step::{Skipped, skipped_step, waiting_command, with_leader};
 use values::list;
-pub use values::{key, number, stored_value, value, value_of, values};
+pub use values::{key, number, stored_value, value, value_of, values, values_of};
 
 /// Describes a clock's offset and drift, such as `20.0 ms ahead and 100 ppm fast`.
 pub fn clock(ahead_ns: i64, drift_ppm: i32) -> String {
@@ -107,12 +107,9 @@ pub fn outcome(operation: &Operation, history: &History, names: &Names) -> Strin
             texts::has_read(client, k, stored_value(history, operation.call.key(), read), took)
         }
         Outcome::Read(None) => texts::never_written(client, k, took),
-        Outcome::Values(found) => texts::has_read_several(
-            client,
-            k,
-            values::values_of(operation.call.key(), history.values(found)),
-            took,
-        ),
+        Outcome::Values(found) => {
+            texts::has_read_several(client, k, values_of(operation.call.key(), history.values(found)), took)
+        }
         Outcome::Written => texts::acknowledged(client, asked, took),
         Outcome::Swapped => {
             let written = operation.call.writes().map(|written| value_of(operation.call.key(), written));

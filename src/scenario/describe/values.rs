@@ -48,7 +48,7 @@ pub fn values(values: &[Value]) -> String {
 }
 
 /// The same for the values of a key: see [`value_of`].
-pub(super) fn values_of(key: Key, values: &[Value]) -> String {
+pub fn values_of(key: Key, values: &[Value]) -> String {
     let value = |one| value_of(key, one);
     match values {
         [] => texts::NOTHING.to_owned(),

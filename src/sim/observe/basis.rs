@@ -29,6 +29,8 @@ pub enum Basis {
     NoLeader,
     /// A leader steps down, because too few voters have responded to it.
     NoMajority,
+    /// A leader steps down, because its own removal from the cluster is committed.
+    Removed,
     /// A node becomes a candidate, because no node before it in the order is fit to lead.
     NextInLine,
     /// The note is about the shard with this first key.
@@ -39,7 +41,7 @@ pub enum Basis {
         /// Its latest request that failed there. `None` if only health checks have failed.
         failed: Option<OpId>,
     },
-    /// A crash left this acknowledged write on no disk, but by now a message has brought it to one.
+    /// A crash left this acknowledged write on no disk, but by now a disk has it, or a newer write that replaces it.
     Rescued {
         write: OpId,
         crash: EventId,

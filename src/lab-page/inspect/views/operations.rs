@@ -234,21 +234,24 @@ fn short(operation: &Operation, history: &History) -> String {
         return queries::request(query.many);
     }
     let key = describe::key(operation.call.key());
+    let name = |value| describe::value_of(operation.call.key(), value);
     match operation.call {
         Call::Read { .. } => match operation.outcome {
             Outcome::Read(Some(value)) => {
                 format!("r {key}→{}", describe::stored_value(history, operation.call.key(), value))
             }
             Outcome::Read(None) => texts::read_nothing(key),
-            Outcome::Values(id) => format!("r {key}→{}", describe::values(history.values(id))),
+            Outcome::Values(id) => {
+                format!("r {key}→{}", describe::values_of(operation.call.key(), history.values(id)))
+            }
             _ => format!("r {key}"),
         },
         Call::Write { value, .. } if value.live().is_none() => format!("del {key}"),
-        Call::Write { value, .. } => format!("w {key}={}", describe::value(value)),
-        Call::Cas { to, .. } => format!("cas {key}→{}", describe::value(to)),
+        Call::Write { value, .. } => format!("w {key}={}", name(value)),
+        Call::Cas { to, .. } => format!("cas {key}→{}", name(to)),
         Call::Add { amount, .. } => format!("{key}{amount:+}").replace('-', "−"),
-        Call::Insert { value, .. } => format!("{key}+{}", describe::value(value)),
-        Call::Remove { value, .. } => format!("{key}−{}", describe::value(value)),
+        Call::Insert { value, .. } => format!("{key}+{}", name(value)),
+        Call::Remove { value, .. } => format!("{key}−{}", name(value)),
     }
 }
 

@@ -155,6 +155,21 @@ fn a_node_doesnt_help_a_hot_shard_until_the_shard_is_split() {
 }
 
 #[test]
+#[ignore = "slow"]
+fn nine_overloaded_nodes_are_all_blamed_without_the_load_bar() {
+    let mut lab = example("scaling-out");
+    while lab.run(Side::A).frame.nodes.len() < 9 {
+        add_node(&mut lab);
+        play_on(&mut lab, 500);
+    }
+    set_load(&mut lab, STOPS[STOPS.len() - 1]);
+    toggle(&mut lab.workspace);
+    play_on(&mut lab, 2_500);
+    assert!(!lab.workspace.shows_load() && lab.run(Side::A).overloaded_nodes().count() == 9);
+    assert!(said(&mut lab).contains("because all nodes are saturated"), "{}", said(&mut lab));
+}
+
+#[test]
 fn a_node_helps_while_all_nodes_are_saturated() {
     let mut lab = example("scaling-out");
     play_on(&mut lab, 5_500);

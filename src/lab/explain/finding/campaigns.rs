@@ -131,7 +131,10 @@ impl Campaigns {
     fn start_of(&self, node: NodeId, is_retry: bool) -> Option<Start> {
         let mut recent =
             self.all.iter().filter(|one| one.timeout.is_some() && one.timeout > self.last_takeover);
-        if recent.clone().any(|one| one.is_over || is_retry && one.node == node) {
+        if recent
+            .clone()
+            .any(|one| one.is_over || one.start == Some(Start::AfterFailure) || is_retry && one.node == node)
+        {
             Some(Start::AfterFailure)
         } else if is_retry {
             None

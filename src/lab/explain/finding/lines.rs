@@ -280,7 +280,9 @@ fn request(run: &Run, request: &Operation, times: usize, is_stale: bool) -> Opti
 /// A log is the leader's only if its sender led at that time. A candidate, for example, fetches the log of a backup.
 pub(crate) fn mechanism_name(run: &Run, mechanism: Mechanism, sender: NodeId, at: Time) -> String {
     match mechanism {
-        Mechanism::Log if run.leader_at(at) == Some(sender) => texts::log_of_role(run.role_word()),
+        Mechanism::Log if run.leader_at(at) == Some(sender) && !run.has_stepped_down(sender, at) => {
+            texts::log_of_role(run.role_word())
+        }
         Mechanism::Log => texts::log_of(run.moment(at).name(sender)),
         Mechanism::Snapshot => texts::SNAPSHOT.to_owned(),
         Mechanism::ReadRepair => texts::READ_REPAIR.to_owned(),

@@ -39,6 +39,8 @@ pub struct Finding {
     /// `None` if it only tells an incident, or the changes of a link. It then has no sentences and no bars.
     pub subject: Option<Subject>,
     pub title: String,
+    /// The title without the guarantee, if it has both. A list has no room for that.
+    pub(crate) short_title: Option<String>,
     /// The cause in words.
     pub says: String,
     /// A sentence that says whether these settings rule it out.
@@ -115,9 +117,7 @@ impl Finding {
         let bars = self.bars.iter().filter(|bar| matches!(bar.look, Look::Stale | Look::Lost | Look::Failed));
         let last = bars.map(|bar| &bar.step).max_by_key(|step| (step.at, step.event));
         last.filter(|step| step.at >= moment).cloned().unwrap_or_else(|| {
-            // A list has no room for the guarantee before the colon.
-            let title = plain(&self.title);
-            let text = title.split_once(": ").map_or(title.as_str(), |(_, what)| what).to_owned();
+            let text = plain(self.short_title.as_ref().unwrap_or(&self.title));
             Step { text: text.clone(), ..Step::state(moment, Fact::Told(text)) }
         })
     }

@@ -104,7 +104,7 @@ texts! {
 texts! {
     heard_no_leader(role) = "because it had heard from no {role} for too long.";
     no_heartbeat_for(leader, time) = "because it had received no heartbeat from {leader} for {time}.";
-    no_heartbeat_yet(leader) = "because it had received no heartbeat from {leader} since it started.";
+    no_heartbeat_yet(leader, own) = "because it had received no heartbeat from {leader} since {own} started.";
     TIMER_WAS_FIRST = " Each node picks its own timeout. This one ran out first, so it asks for votes.";
     STARTS_PRE_VOTE = " Each node picks its own timeout, and this one ran out first. It now asks whether it could win (a pre-vote).";
     ASKS_FOR_VOTES = " So it asks for votes.";
@@ -114,7 +114,7 @@ texts! {
     PRE_VOTES = "pre-votes";
     is_a_majority(votes, voters) = "because {votes} of {voters} votes is a majority.";
     ASKED_FIRST = " It had timed out first, so it was the first to ask.";
-    was_faster(first, time) = " It timed out after {first}, but was faster: its majority responded within {time}.";
+    overtook(first, time) = " It timed out after {first}, but got its majority first, within {time}.";
     TRIED_AGAIN = " It had timed out after a round without a winner.";
     WAS_NEXT_IN_LINE = " It was the candidate because it is next in the order of nodes.";
     didnt_wait(nodes) = "⟦ It didn’t need to wait for {nodes}.⟧";
@@ -127,6 +127,7 @@ texts! {
     SHARDS_FAIL_OVER_ALONE = "Each shard fails over by itself, among its own replicas.";
     NOW_ACCEPTS_WRITES = "It now accepts writes in place of the old one.";
     learned_from(node) = "because it learned from {node} that it should no longer lead.";
+    WAS_REMOVED = "because its removal from the cluster was committed.";
     LOST_ITS_MAJORITY = "because it could no longer reach a majority.";
     HEAD_TAKES_WRITES = "Writes now enter the chain there.";
     NO_LONGER_WAITS = "Writes no longer have to wait for that replica.";

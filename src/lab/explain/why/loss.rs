@@ -7,6 +7,7 @@ use netsplit_sim::ids::OpId;
 use netsplit_sim::protocol::Promise;
 
 use super::timestamps::explain_inversion;
+use super::violation::violating;
 use super::{texts, violation_of};
 use crate::explain::finding::Finding;
 use crate::explain::finding::bars::{Bar, Look};
@@ -31,7 +32,8 @@ pub(super) fn explain_loss(run: &Run, op: OpId, lost: Option<LostWrite>) -> Opti
     let mut overwrites = run.session.cluster().overwrites().iter();
     let winner = lost.and_then(|lost| overwrites.find(|one| (one.op, one.event) == (op, lost.event)));
     if let Some(inversion) = winner.and_then(|one| explain_inversion(run, run.operation(one.by)?, write)) {
-        return Some(Finding { title, guarantee: Some(Promise::NoLostWrites), ..inversion });
+        let finding = Finding { title, guarantee: Some(Promise::NoLostWrites), ..inversion };
+        return Some(violating(texts::DURABILITY_TITLE, finding));
     }
     let mut bars = vec![Bar::of_request(run, write, if lost.is_some() { Look::Plain } else { Look::Lost })];
     bars.extend(lost.map(|lost| Bar::new(Step::of_losses(run, vec![lost]), Look::Lost)));
@@ -60,7 +62,8 @@ pub(super) fn explain_loss(run: &Run, op: OpId, lost: Option<LostWrite>) -> Opti
             lost.map(|lost| texts::sentence(run.describe_loss(run.loss_reason(&lost)))).unwrap_or_default()
         }
     };
-    Some(Finding { title, bars, says, ..violation_of(Promise::NoLostWrites) })
+    let finding = Finding { title, bars, says, ..violation_of(Promise::NoLostWrites) };
+    Some(if lost.is_some() { violating(texts::DURABILITY_TITLE, finding) } else { finding })
 }
 
 /// The crash or the wipe that destroyed a write, or the Byzantine node that never stored it.

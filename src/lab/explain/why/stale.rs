@@ -10,6 +10,7 @@ use netsplit_sim::trace::DropCause;
 
 use super::loss::explain_loss;
 use super::timestamps::explain_inversion;
+use super::violation::violating;
 use super::{texts, violation_of};
 use crate::explain::finding::Finding;
 use crate::explain::finding::bars::{Bar, Look};
@@ -24,19 +25,14 @@ use crate::units;
 pub(super) fn explain_stale_read(run: &Run, op: OpId, necessity: &Necessity) -> Option<Finding> {
     let read = run.operation(op)?;
     if is_forged(run.session.cluster().history(), read) {
-        let finding = explain_forgery(run, read);
-        return Some(Finding {
-            title: texts::is_violated(texts::LINEARIZABILITY_TITLE, &finding.title),
-            ..finding
-        });
+        return Some(violating(texts::LINEARIZABILITY_TITLE, explain_forgery(run, read)));
     }
     let (write, is_proof) = missed_write(run, read)?;
     let (client, finding) = (run.names.client(read.client), explain_missed(run, write, read, necessity)?);
     Some(match is_proof {
-        true => Finding {
-            title: texts::is_violated(texts::LINEARIZABILITY_TITLE, texts::read_stale(client)),
-            ..finding
-        },
+        true => {
+            violating(texts::LINEARIZABILITY_TITLE, Finding { title: texts::read_stale(client), ..finding })
+        }
         false => Finding { title: texts::stale(client), terms: texts::NO_PROOF.to_owned(), ..finding },
     })
 }
@@ -80,7 +76,9 @@ pub(super) fn explain_missed(
     let (source, miss) = (run.source_of(read), proven_miss(run, write, read, necessity));
     let mut finding = match (source.and_then(|source| explain_inversion(run, source, write)), &miss) {
         (Some(inversion), _) => inversion,
-        (_, Some(Miss::Lost(lost))) => explain_loss(run, write.id, Some(*lost))?,
+        (_, Some(Miss::Lost(lost))) => {
+            Finding { short_title: None, ..explain_loss(run, write.id, Some(*lost))? }
+        }
         _ => {
             let gap = write.returned.filter(|at| is_acknowledged(write) && *at <= read.invoked);
             let gap = gap.map(|at| match at == read.invoked {

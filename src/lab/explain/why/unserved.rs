@@ -77,7 +77,15 @@ pub(super) fn explain_unserved(run: &Run, op: OpId, necessity: &Necessity) -> Op
             if obstacle.evidence == Evidence::Own {
                 let is_pause = matches!(obstacle.causes[..], [Cause::Fault(_)]);
                 let reason = match (ended, &obstacle.causes[0]) {
-                    (None, _) => Some(texts::not_served_because(run.clauses(&obstacle.causes))),
+                    (None, _) => {
+                        let is_current =
+                            |cause: &Cause| run.still_true(cause.clone()).as_ref() == Some(cause);
+                        obstacle
+                            .causes
+                            .iter()
+                            .all(is_current)
+                            .then(|| texts::not_served_because(run.clauses(&obstacle.causes)))
+                    }
                     (Some(fault), Cause::Down(_) | Cause::Unreachable { .. } | Cause::ResponsesLost(_)) => {
                         Some(texts::was_not_served_because(run.past_fault(&fault)))
                     }

@@ -48,9 +48,18 @@ pub(super) fn explain_violation(run: &mut Run, checker: &str, necessity: &Necess
             .or_else(|| siblings(run, &witness)),
         _ => None,
     };
-    // So far, a title is only the part after the guarantee, such as `: Bo read a stale value`.
+
     let finding = finding.unwrap_or_else(|| as_witnessed(run, &witness));
-    Some(Finding { title: texts::is_violated(name, &finding.title), guarantee: Some(guarantee), ..finding })
+    Some(Finding { guarantee: Some(guarantee), ..violating(name, finding) })
+}
+
+/// Puts the name of the violated guarantee before the title, which may be empty.
+pub(super) fn violating(guarantee: &str, finding: Finding) -> Finding {
+    if finding.title.is_empty() {
+        return Finding { title: texts::is_violated(guarantee), ..finding };
+    }
+    let title = texts::is_violated_by(guarantee, &finding.title);
+    Finding { title, short_title: Some(finding.title), ..finding }
 }
 
 fn operations<'a>(run: &'a Run, witness: &Witness) -> Vec<&'a Operation> {

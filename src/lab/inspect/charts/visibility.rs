@@ -104,7 +104,9 @@ pub fn strips(run: &Run, lit: &[OpId]) -> Chart {
 fn value(run: &Run, op: OpId) -> String {
     match run.session.cluster().history().operations.get(op.index()).map(|op| op.call) {
         Some(Call::Add { amount, .. }) => format!("{amount:+}"),
-        Some(Call::Remove { value, .. }) => format!("−{}", describe::value(value)),
-        call => call.and_then(Call::writes).map_or_else(|| "?".to_owned(), describe::value),
+        Some(Call::Remove { key, value }) => format!("−{}", describe::value_of(key, value)),
+        call => call
+            .and_then(|call| Some(describe::value_of(call.key(), call.writes()?)))
+            .unwrap_or_else(|| "?".to_owned()),
     }
 }

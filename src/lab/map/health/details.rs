@@ -49,7 +49,7 @@ impl Map<'_> {
         let key = read.call.key();
         let got = match read.outcome {
             Outcome::Read(Some(value)) => describe::stored_value(history, key, value),
-            Outcome::Values(values) => describe::values(history.values(values)),
+            Outcome::Values(values) => describe::values_of(key, history.values(values)),
             _ => texts::NO_VALUE.to_owned(),
         };
         let newer = stale
@@ -58,7 +58,7 @@ impl Map<'_> {
         let missed =
             newer.iter().rfind(|write| write.at <= read.invoked).and_then(|write| write.call.writes());
         Some(match missed {
-            Some(missed) => texts::read_instead(describe::key(key), got, describe::value(missed)),
+            Some(missed) => texts::read_instead(describe::key(key), got, describe::value_of(key, missed)),
             None => texts::read(describe::key(key), got),
         })
     }

@@ -87,7 +87,7 @@ impl Map<'_> {
         let home = self.run.frame.clients.get(id.index()).map(|client| client.home);
         let node = home.and_then(|home| self.run.frame.nodes.get(home.index()));
         let held = node.into_iter().flat_map(|node| &node.replica.keys).filter(|held| held.key == key);
-        let remove = |value| (describe::value(value), ask(Call::Remove { key, value }));
+        let remove = |value| (describe::value_of(key, value), ask(Call::Remove { key, value }));
         let elements = held.take(ELEMENTS).map(|held| remove(held.value)).collect();
         menu.item("remove", texts::remove(&k), texts::REMOVE_ELEMENT_HINT, Command::OneOf(elements));
         let calls = self.run.session.supported_calls();

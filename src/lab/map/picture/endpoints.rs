@@ -283,7 +283,7 @@ impl<'a> Marks<'a> {
             }
             [] => texts::no_value(&key),
             [one] => single(describe::stored_value(map.run.session.cluster().history(), watched, one)),
-            _ => texts::has_values(&key, values.len(), describe::values(&values)),
+            _ => texts::has_values(&key, values.len(), describe::values_of(watched, &values)),
         };
         (spoken, values.len())
     }
@@ -380,10 +380,10 @@ impl<'a> Marks<'a> {
             Seen::Empty => texts::READ_NOTHING.to_owned(),
             Seen::Read(value) => texts::read(describe::stored_value(history, self.watched, value)),
             Seen::Several(found) => match history.values(found) {
-                few if few.len() <= 2 => texts::read(describe::values(few)),
+                few if few.len() <= 2 => texts::read(describe::values_of(self.watched, few)),
                 many => texts::read_values(many.len()),
             },
-            Seen::Wrote(value) => texts::wrote(describe::value(value)),
+            Seen::Wrote(value) => texts::wrote(describe::value_of(self.watched, value)),
             Seen::Changed(kind) => texts::done(describe::call_kind(kind)),
             Seen::Refused => health::texts::REFUSED.to_owned(),
             Seen::Unanswered => health::texts::TIMED_OUT.to_owned(),

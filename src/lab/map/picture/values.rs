@@ -181,7 +181,7 @@ impl<'a> Map<'a> {
                 _ => texts::seat_is(run.shown_key(values.history.key), &seat.text),
             },
             // A scene asks which of the two values a merge keeps, which depends on when they were written.
-            _ if label == texts::IN_CONFLICT && !self.has_details() => {
+            _ if look == Look::Conflicting && !copy.has_siblings() && !self.has_details() => {
                 texts::written_at(units::ms(run.operation(copy.op?)?.invoked.as_ms()))
             }
             _ => label.to_owned(),

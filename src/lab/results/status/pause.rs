@@ -85,8 +85,13 @@ pub(super) fn status(run: &mut Run) -> Option<Status> {
 /// A sentence about the writes that a crash of this incident left on no disk. Without it, the design would seem to be safe.
 fn rescued(run: &Run) -> Option<String> {
     let start = EventId(run.first_event_from(run.incident().start()?) as u32);
-    let is_it =
-        |(_, basis): &&(EventId, Basis)| matches!(basis, Basis::Rescued { crash, .. } if *crash >= start);
+    let is_it = |(_, basis): &&(EventId, Basis)| match *basis {
+        // A write that a newer one has replaced needed no luck.
+        Basis::Rescued { write, crash } if crash >= start => run.operation(write).is_some_and(|write| {
+            run.applied(write, run.session.now()).any(|(at, _)| at > run.time_of(crash))
+        }),
+        _ => false,
+    };
     match run.session.cluster().bases_from(start).iter().filter(is_it).count() {
         0 => None,
         1 => Some(texts::ONE_WAS_RESCUED.to_owned()),

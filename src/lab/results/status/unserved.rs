@@ -1,7 +1,7 @@
 //! Names the clients with a red card, and finds the cause in the traces of their requests.
 
 use netsplit_sim::collections::sorting::InOrder;
-use netsplit_sim::frame;
+
 use netsplit_sim::ids::{Endpoint, NodeId, OpId};
 
 use super::claim::{Claim, Extent, Link, Problem};
@@ -89,7 +89,7 @@ fn with_cause(run: &Run, problem: Problem, requests: &[OpId]) -> Option<Status> 
     for (_, obstacle) in &mut obstacles {
         let is_over = obstacle.fault.as_ref().is_some_and(|fault| fault.to <= run.session.now());
         let causes = std::mem::take(&mut obstacle.causes).into_iter().filter(|_| !is_over);
-        obstacle.causes = causes.filter_map(|cause| still_true(run, cause)).collect();
+        obstacle.causes = causes.filter_map(|cause| run.still_true(cause)).collect();
     }
     let has_rule = |one: &Obstacle| one.causes.first().is_some_and(Cause::is_rule);
     obstacles.put_in_order_by_key(|(_, one)| (one.evidence, one.causes.is_empty(), !has_rule(one)));
@@ -142,23 +142,4 @@ fn with_cause(run: &Run, problem: Problem, requests: &[OpId]) -> Option<Status> 
         waits,
         ..Claim::Unserved(problem, link).status(run, causes)
     })
-}
-
-/// The part of a request's cause that is still true at the playhead.
-fn still_true(run: &Run, mut cause: Cause) -> Option<Cause> {
-    let remains = match &mut cause {
-        Cause::Down(nodes) => {
-            nodes.retain(|node| run.status_of((*node).into()) == frame::Status::Down);
-            !nodes.is_empty()
-        }
-        Cause::Unreachable { from, to, role } => {
-            to.retain(|to| !run.is_connected(from[0], *to) && run.is_present(from[0]) && run.is_present(*to));
-            role.take_if(|_| run.leader().is_some_and(|leader| *to != [leader.into()]));
-            !to.is_empty()
-        }
-        Cause::ResponsesLost([from, to]) => !run.carries(*from, *to),
-        Cause::Fault(fault) => fault.to > run.session.now(),
-        _ => true,
-    };
-    remains.then_some(cause)
 }

@@ -185,7 +185,7 @@ fn response(answer: &Answer, history: &History, key: Key) -> Caption {
     match answer {
         Answer::Read(None | Some((Value::TOMBSTONE, _))) => word(texts::EMPTY),
         Answer::Read(Some((value, _))) => {
-            Caption { value: Some(*value), ..word(&describe::stored_value(history, key, *value)) }
+            Caption { value: Some(*value), ..word(&super::stored_value(history, key, *value)) }
         }
         Answer::Values(values) => {
             word(&describe::values(&values.iter().map(|(value, _)| *value).collect::<Vec<_>>()))

@@ -6,8 +6,10 @@ mod details;
 mod messages;
 mod recorder;
 
+use netsplit_scenario::describe;
 use netsplit_scenario::model::names::Names;
 use netsplit_sim::frame::Status;
+use netsplit_sim::history::History;
 use netsplit_sim::ids::{ClientId, Endpoint, EventId, Key, MessageId, NodeId, OpId, Value};
 use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::observe::milestone::SnapshotStep;
@@ -175,4 +177,10 @@ impl Message {
     pub fn end(&self) -> Time {
         self.deliveries.first().map_or(self.due, |(at, _)| *at)
     }
+}
+
+/// A diagram's `words` refer to values as `v1`, so the values of `x` have their `v` here too.
+fn stored_value(history: &History, key: Key, held: Value) -> String {
+    let is_written = held.live().is_some() && !history.counts(key);
+    if is_written { describe::value(held) } else { describe::stored_value(history, key, held) }
 }

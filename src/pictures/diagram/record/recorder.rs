@@ -280,7 +280,7 @@ fn state(cluster: &Cluster, node: NodeId, scope: Scope) -> State {
     // Where each node has keys of its own, a transaction involves several, so a lane shows its most recently written key.
     let own_key = view.part.and_then(|_| view.keys.iter().max_by_key(|held| held.op)).map(|held| held.key);
     let text = |held: &KeyView| {
-        let value = describe::stored_value(history, held.key, held.value);
+        let value = super::stored_value(history, held.key, held.value);
         if own_key.is_some() { format!("{} = {value}", describe::key(held.key)) } else { value }
     };
     let values = view.keys.iter().filter(|held| held.key == own_key.unwrap_or(scope.key));
@@ -354,7 +354,7 @@ fn result(history: &History, operation: &history::Operation, at: Time) -> Operat
             (texts::OK.to_owned(), operation.call.writes())
         }
         Outcome::Read(Some(value)) => {
-            (describe::stored_value(history, operation.call.key(), value), Some(value))
+            (super::stored_value(history, operation.call.key(), value), Some(value))
         }
         Outcome::Read(None) => (texts::EMPTY.to_owned(), None),
         Outcome::Values(values) => (describe::values(history.values(values)), None),

@@ -151,7 +151,7 @@ impl Route {
             let value = match part.outcome {
                 Outcome::Read(Some(value)) => describe::stored_value(words.history, key, value),
                 Outcome::Values(found) if !words.history.values(found).is_empty() => {
-                    describe::values(words.history.values(found))
+                    describe::values_of(key, words.history.values(found))
                 }
                 other => {
                     empty += usize::from(matches!(other, Outcome::Read(None) | Outcome::Values(_)));

@@ -13,7 +13,7 @@ use super::texts;
 use super::{LossCause, LostWrite, LostWrites};
 use crate::describe::units;
 use crate::model::names::Names;
-use crate::request_trace::{Fate, spread};
+use crate::request_trace::{Fate, Hop, spread};
 
 impl LostWrites {
     /// Records which nodes had applied the writes that were lost since the last call.
@@ -134,10 +134,17 @@ pub fn wipe_with(cluster: &Cluster, write: OpId, node: NodeId, until: EventId) -
         cluster.trace().get(invoked.index()).is_none()
             || events.any(|(_, event)| matches!(event.kind, EventKind::Visible { node: at, op, .. } if (at, op) == (node, write)))
             // A backup can store a write long before it applies it.
-            || spread(cluster, write, wiped).unwrap_or_default().iter().any(|hop| {
-                hop.to == node.into() && matches!(hop.fate, Fate::Handled { at, .. } if at <= wiped)
-            })
+            || was_replicated_to(node, &spread(cluster, write, wiped).unwrap_or_default(), wiped)
     };
     let wipes = cluster.wipes().iter().filter(|(wiped, at)| *wiped == node && (invoked..=until).contains(at));
     wipes.map(|(_, at)| *at).find(had_it)
+}
+
+/// A node that only passes on the client's request or its response doesn't store the write.
+fn was_replicated_to(node: NodeId, hops: &[Hop], until: Time) -> bool {
+    let responds = |index| hops.iter().any(|next| next.parent == Some(index) && next.to.client().is_some());
+    hops.iter().enumerate().any(|(index, hop)| {
+        let is_handled = matches!(hop.fate, Fate::Handled { at, .. } if at <= until);
+        hop.to == node.into() && hop.from.node().is_some() && is_handled && !responds(index)
+    })
 }

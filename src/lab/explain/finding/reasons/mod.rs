@@ -61,6 +61,7 @@ pub(crate) enum Reason {
     /// A message of this node, which was handled at this event, made the leader step down.
     Deposed(NodeId, EventId),
     LostMajority,
+    Removed,
     /// The node had missed this write.
     HadMissed(OpId),
     /// A fault had dropped a message to the node at this event, after the write that it now gets was sent.
@@ -214,9 +215,13 @@ fn stepped_down(run: &Run, note: EventId) -> Option<Reason> {
     let cause = |event: EventId| cluster.trace().get(event.index()).map(|event| event.cause);
     let handled = cause(note)?;
     // The handler may have made further notes before it recorded its basis.
-    let mut bases = cluster.bases_from(note).iter().take_while(|(event, _)| cause(*event) == Some(handled));
-    if bases.any(|(_, basis)| *basis == Basis::NoMajority) {
-        return Some(Reason::LostMajority);
+    for (_, basis) in cluster.bases_from(note).iter().take_while(|(event, _)| cause(*event) == Some(handled))
+    {
+        match basis {
+            Basis::NoMajority => return Some(Reason::LostMajority),
+            Basis::Removed => return Some(Reason::Removed),
+            _ => {}
+        }
     }
     let EventKind::Delivered { from, to, .. } = cluster.trace().get(handled.index())?.kind else {
         return None;

@@ -43,6 +43,7 @@ fn continues_lead(reason: &Reason) -> bool {
             | Reason::TooFewVotes { .. }
             | Reason::Deposed(..)
             | Reason::LostMajority
+            | Reason::Removed
             | Reason::Left(..)
             | Reason::Lost(_)
     )
@@ -59,7 +60,7 @@ fn words(run: &Run, then: &Moment<'_>, step: &Step, reason: &Reason) -> Option<S
             let start = start.map(|start| match start {
                 Start::First => texts::ASKED_FIRST.to_owned(),
                 Start::After(rival, _) => {
-                    texts::was_faster(then.name(rival), units::span(step.at.since(run.time_of(asked))))
+                    texts::overtook(then.name(rival), units::span(step.at.since(run.time_of(asked))))
                 }
                 Start::AfterFailure => texts::TRIED_AGAIN.to_owned(),
                 Start::NextInLine => texts::WAS_NEXT_IN_LINE.to_owned(),
@@ -83,6 +84,7 @@ fn words(run: &Run, then: &Moment<'_>, step: &Step, reason: &Reason) -> Option<S
         }
         Reason::Deposed(by, _) => texts::learned_from(then.name(by)),
         Reason::LostMajority => texts::LOST_ITS_MAJORITY.to_owned(),
+        Reason::Removed => texts::WAS_REMOVED.to_owned(),
         Reason::HadMissed(write) => texts::had_missed(whose(run, write)?),
         Reason::KeptAway(_) => texts::HAD_MISSED_WRITES.to_owned(),
         Reason::FirstAcknowledged(write) => {
@@ -112,7 +114,7 @@ fn of_silence(run: &Run, then: &Moment<'_>, step: &Step, silence: Option<Silence
     let Some(Silence { suspect, last, .. }) = silence else { return texts::heard_no_leader(run.role_word()) };
     match last.map(|last| units::span(step.at.since(last.at))) {
         Some(time) => texts::no_heartbeat_for(then.name(suspect), time),
-        None => texts::no_heartbeat_yet(then.name(suspect)),
+        None => texts::no_heartbeat_yet(then.name(suspect), step.node().map_or("", |node| then.name(node))),
     }
 }
 

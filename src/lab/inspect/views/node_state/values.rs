@@ -38,7 +38,7 @@ pub(super) fn summary(run: &Run, node: &NodeFrame, key: Key) -> (String, Option<
     let words = match held {
         [] => texts::NO_VALUE.to_owned(),
         [one] => text(run, one),
-        several => describe::values(&several.iter().map(|held| held.value).collect::<Vec<_>>()),
+        several => describe::values_of(key, &several.iter().map(|held| held.value).collect::<Vec<_>>()),
     };
     (words, held.last().map(|held| run.versions.hue(held.op)))
 }

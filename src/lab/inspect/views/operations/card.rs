@@ -74,7 +74,10 @@ fn result(run: &Run, operation: &Operation) -> Option<String> {
         Outcome::Refused(why) => texts::was_refused(why),
         Outcome::Written | Outcome::Swapped => texts::WAS_ACKNOWLEDGED.to_owned(),
         Outcome::NotSwapped => texts::NOT_SWAPPED.to_owned(),
-        Outcome::Values(id) => texts::returned(describe::values(run.session.cluster().history().values(id))),
+        Outcome::Values(id) => texts::returned(describe::values_of(
+            operation.call.key(),
+            run.session.cluster().history().values(id),
+        )),
         Outcome::Read(None) => texts::RETURNED_NOTHING.to_owned(),
     })
 }
@@ -123,7 +126,8 @@ fn newer(run: &Run, read: &Operation, source: Option<&Operation>) -> Option<Stri
         .filter(|write| write.returned_event < read.invoked_event)
         .find(|write| source.is_none_or(|source| source.returned_event < write.invoked_event))?;
     let writer = run.names.client(write.client);
-    let value = write.call.writes().map_or_else(String::new, describe::value);
+    let value =
+        write.call.writes().map_or_else(String::new, |value| describe::value_of(read.call.key(), value));
     let at = units::playhead(write.returned?);
     Some(texts::stale(writer, &value, &at))
 }

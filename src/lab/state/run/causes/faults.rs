@@ -1,6 +1,7 @@
 //! Looks up the faults that were active during an operation, the leader at a given time, and where a write was first applied.
 
 use netsplit_protocols::profile::Coordinator;
+use netsplit_protocols::profile::recovery::NoteRole;
 use netsplit_scenario::describe::fault_spans::{self, FaultSpan, cut_during, fault_spans};
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
@@ -258,6 +259,17 @@ impl Run {
         self.leader_word()?;
         let first = (self.session.profile().coordinator != Coordinator::ElectedLeader).then_some(NodeId(0));
         self.takeovers().iter().find(|(since, _)| *since <= at).map(|(_, node)| *node).or(first)
+    }
+
+    /// Whether a node had stepped down by this time, and hadn't taken over again.
+    pub(crate) fn has_stepped_down(&self, node: NodeId, at: Time) -> bool {
+        let events = self.markers.latest(self.session.cluster().trace()).filter(|(_, event)| event.at <= at);
+        let mut roles = events.filter_map(|(_, event)| match event.kind {
+            EventKind::Noted { node: own, note } if own == node => self.roles.note(note),
+            _ => None,
+        });
+        roles.find(|role| matches!(role, NoteRole::TookOver | NoteRole::SteppedDown))
+            == Some(NoteRole::SteppedDown)
     }
 
     pub(crate) fn is_before_first_leader(&self, at: Time) -> bool {

@@ -82,8 +82,7 @@ impl Run {
         known.take_if(|(earlier, _)| *earlier != inputs);
         let (_, fault) = known.get_or_insert_with(|| (inputs, self.replication_fault(old, new, applied)));
         let takeover = EventId(self.first_event_from(at) as u32);
-        let wipe =
-            lost.is_none().then(|| wipe_with(self.session.cluster(), write.id, new, takeover)).flatten();
+        let wipe = lost.is_none().then(|| self.lasting_wipe(write, new, takeover)).flatten();
         Some(Failover {
             wipe,
             old,
@@ -91,6 +90,15 @@ impl Run {
             at,
             accepted_afterwards: applied > at,
             fault: fault.as_ref().filter(|_| applied <= at && wipe.is_none()).cloned(),
+        })
+    }
+
+    /// The event that wiped a write from a node, unless the node got the write again.
+    fn lasting_wipe(&self, write: &Operation, node: NodeId, until: EventId) -> Option<EventId> {
+        let cluster = self.session.cluster();
+        wipe_with(cluster, write.id, node, until).filter(|wipe| {
+            let is_again = |(at, holder)| holder == node && at > self.time_of(*wipe);
+            !cluster.stores(node, write.id) && !self.applied(write, self.time_of(until)).any(is_again)
         })
     }
 

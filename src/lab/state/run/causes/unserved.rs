@@ -3,6 +3,7 @@
 use netsplit_scenario::metrics::meters::{DEADLINE, Request};
 use netsplit_scenario::request_trace::{Fate, Hop, RequestTrace};
 use netsplit_sim::collections::sorting::InOrder;
+use netsplit_sim::frame::Status;
 use netsplit_sim::history::{CallKind, Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, NodeId, OpId};
 use netsplit_sim::protocol::{Needs, Reason};
@@ -80,6 +81,27 @@ impl Run {
                     None => self.with_home(&trace, obstacle),
                 }
             })
+    }
+
+    /// The part of a request's cause that is still true at the playhead.
+    pub(crate) fn still_true(&self, mut cause: Cause) -> Option<Cause> {
+        let remains = match &mut cause {
+            Cause::Down(nodes) => {
+                nodes.retain(|node| self.status_of((*node).into()) == Status::Down);
+                !nodes.is_empty()
+            }
+            Cause::Unreachable { from, to, role } => {
+                to.retain(|to| {
+                    !self.is_connected(from[0], *to) && self.is_present(from[0]) && self.is_present(*to)
+                });
+                role.take_if(|_| self.leader().is_some_and(|leader| *to != [leader.into()]));
+                !to.is_empty()
+            }
+            Cause::ResponsesLost([from, to]) => !self.carries(*from, *to),
+            Cause::Fault(fault) => fault.to > self.session.now(),
+            _ => true,
+        };
+        remains.then_some(cause)
     }
 
     /// Adds the fault that has driven a client from its own node to one that it can't reach either.
@@ -245,9 +267,10 @@ impl Run {
         let request =
             Some(trace.operation).filter(|one| one.outcome == Outcome::Unknown(Reason::ClientTimeout))?;
         let (mut covered, mut travelled) = (request.invoked, 0);
-        for hop in trace.hops.iter().filter(|hop| hop.sent <= trace.end) {
+        for hop in self.needed_hops(trace).filter(|hop| hop.sent <= trace.end) {
             let arrived = match hop.fate {
-                Fate::InFlight | Fate::Lost { .. } => trace.end,
+                Fate::InFlight => trace.end,
+                Fate::Lost { at, .. } => at.min(trace.end),
                 Fate::Queued { arrived } | Fate::Handled { arrived, .. } => arrived.min(trace.end),
             };
             travelled += arrived.0.saturating_sub(covered.max(hop.sent).0);

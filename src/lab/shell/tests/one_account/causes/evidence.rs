@@ -285,13 +285,18 @@ pub(in super::super) fn check(run: &Run, cause: &Cause, request: Option<OpId>) -
             let is_in_order =
                 applied_at(run, *write, one.old).is_none_or(|at| (at > one.at) == one.accepted_afterwards);
             let is_lag = !one.accepted_afterwards && one.fault.is_none();
+            // A write that was in flight when a fault began is lost to lag.
+            let mut changes = run.session.scenario().script.iter().map(|step| step.at);
+            let accepted = applied_at(run, *write, one.old);
+            let calm_until =
+                changes.find(|at| Some(*at) > accepted).map_or(one.at, |at| Time(at.0 - 1).min(one.at));
             let lacked_it = applied_at(run, *write, one.new).is_none_or(|at| at > one.at);
             (
                 "failover",
                 is_gone(*write)
                     && is_in_order
                     && lacked_it
-                    && !(is_lag && lag::was_dropped(run, operation(run, *write), one.new, one.at))
+                    && !(is_lag && lag::was_dropped(run, operation(run, *write), one.new, calm_until))
                     && takeovers(run).contains(&(one.at, one.new)),
             )
         }
@@ -382,7 +387,7 @@ pub(super) fn was_destroyed(run: &Run, write: OpId, reason: LossReason) -> bool 
 }
 
 /// Whether a replica that had the write dropped it for one whose own node had never applied it before, or no replica ever had it.
-fn was_displaced(run: &Run, write: OpId) -> bool {
+pub(super) fn was_displaced(run: &Run, write: OpId) -> bool {
     let nodes = || run.frame.nodes.iter().map(|node| node.id);
     let was_kept = nodes().any(|node| {
         applied_at(run, write, node).is_some_and(|at| Some(at) <= operation(run, write).returned)

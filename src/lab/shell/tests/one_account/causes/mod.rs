@@ -98,7 +98,9 @@ fn check_why(lab: &mut Lab) -> Report {
     let Report { causes, claims, wording, shown } = &mut report;
     let steps = stepper::walk(lab, &mut |lab, step, earlier| {
         let (run, picture) = (lab.run(Side::A), lab.picture(Side::A));
-        causes.extend(reasons::check(run, step, earlier.first().unwrap_or(step).at));
+        if !reasons::needs_the_end(step) {
+            causes.extend(reasons::check(run, step, earlier.first().unwrap_or(step).at));
+        }
         claims.push((list::ROLE, list::check_role(run, step)));
         wording.push((if step.reason.is_empty() { WITHOUT_REASON } else { WITH_REASON }, Check::Holds));
         wording.extend(list::check_place(run, step, earlier));
@@ -113,6 +115,8 @@ fn check_why(lab: &mut Lab) -> Report {
     lab.run_mut(Side::A).seek(end, u64::MAX);
     lab.apply(|lab| lab.workspace.refresh(Side::A));
     let run = lab.run(Side::A);
+    let losses = steps.iter().filter(|step| reasons::needs_the_end(step));
+    causes.extend(losses.filter_map(|step| reasons::check(run, step, steps[0].at)));
     wording.push((steps::NEXT, steps::check_next(run, &steps, opened_at)));
     wording.push((values::REPAIR, values::check_repairs(run, &steps)));
     claims.extend(

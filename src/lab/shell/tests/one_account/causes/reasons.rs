@@ -34,6 +34,9 @@ const TOOK: &str = "a step: a request took this long";
 const ONLY_ON: &str = "a step: a write can't reach the successor";
 const LOST: &str = "a step: these writes were lost in this way";
 
+/// The messages by which a leader knows that a node is alive.
+const RESPONSES: [&str; 2] = ["Appended", "Heartbeat"];
+
 /// The trace before a step of a node.
 struct Past<'a> {
     run: &'a Run,
@@ -132,12 +135,16 @@ impl<'a> Past<'a> {
     }
 
     fn was_silent(&self, Silence { suspect, last, .. }: Silence) -> bool {
-        let is_start = |(_, event): &(EventId, &Event)| {
-            matches!(event.kind, EventKind::Acted { .. }) && !talks(self.run, self.node(), suspect)
-        };
         let Some(last) = last else {
-            return self.events().any(|event| is_start(&event))
-                || self.heartbeats(EventId(0)).iter().all(|(_, from)| *from != suspect);
+            let played = self.run.session.played_scenario();
+            let restart = played.script.iter().rfind(|one| {
+                one.at <= self.step.at && one.action == StepAction::Do(Action::Restart(self.node()))
+            });
+            let is_old = |event| restart.is_some_and(|restart| self.run.time_of(event) <= restart.at);
+            return self
+                .heartbeats(EventId(0))
+                .into_iter()
+                .all(|(event, from)| from != suspect || is_old(event));
         };
         let has_led = |(_, event): (EventId, &Event)| matches!(self.role(event), Some((node, NoteRole::TookOver | NoteRole::BecameCandidate)) if node == suspect);
         let latest =
@@ -208,6 +215,12 @@ impl<'a> Past<'a> {
                     is_late && !lag::was_dropped(run, self.operation(write), self.node(), step.at),
                 )
             }
+            (Reason::Principle(Principle::NewerTimestampWins), Fact::Overwritten(one)) => {
+                let [lost, kept] = [one.op, one.by].map(|op| self.operation(op).version);
+                let is_newer = lost.zip(kept).is_none_or(|(lost, kept)| lost < kept);
+                ("a step: a concurrent write won", is_newer && evidence::was_displaced(run, one.op))
+            }
+            // The other principles claim nothing about the run.
             (Reason::Principle(_), _) => return None,
             (&Reason::TimedOut { silence, sequel }, _) => {
                 let is_in_order = sequel
@@ -254,14 +267,27 @@ impl<'a> Past<'a> {
                     && matches!(self.kind(handled), EventKind::Delivered { from, to, .. } if (from, to) == (by.into(), self.node().into())),
             ),
             (Reason::LostMajority, _) => {
-                // The faults may have ended by now, or only have delayed the responses.
                 let timer = self.cause(step.event?);
+                let is_response = |label: u8| {
+                    run.session
+                        .about()
+                        .messages
+                        .get(usize::from(label))
+                        .is_some_and(|kind| RESPONSES.contains(&kind.name))
+                };
                 let senders: BTreeSet<NodeId> =
-                    self.received(self.cause(timer), |_| true).into_iter().map(|(_, from)| from).collect();
+                    self.received(self.cause(timer), is_response).into_iter().map(|(_, from)| from).collect();
                 let is_timer = matches!(self.kind(timer), EventKind::TimerFired { .. });
                 (
                     LOST_MAJORITY,
                     is_timer && (!has_majority() || 2 * (senders.len() + 1) <= run.voters().len()),
+                )
+            }
+            (Reason::Removed, _) => {
+                let own = &run.frame.nodes[self.node().index()].replica;
+                (
+                    "a step: it was removed",
+                    own.non_members.contains(&self.node()) || !run.voters().contains(&self.node()),
                 )
             }
             (&Reason::HadMissed(write), _) => (
@@ -314,7 +340,12 @@ impl<'a> Past<'a> {
     }
 }
 
-/// The playhead has to be at the step. `start` is the time of the first step.
+/// A write counts as lost or overwritten only when it is acknowledged too, which may be after its step.
+pub(super) fn needs_the_end(step: &Step) -> bool {
+    matches!(step.fact, Fact::Lost(_) | Fact::Overwritten(_))
+}
+
+/// The playhead has to be at the step, unless it [needs the end](needs_the_end). `start` is the time of the first step.
 pub(super) fn check(run: &Run, step: &Step, start: Time) -> Option<(&'static str, Check)> {
     let reason = step.why.as_ref()?;
     if let &Reason::Missed { write, read, ref miss } = reason {

@@ -1,5 +1,8 @@
 //! Runs with overlapping faults, in which a guess would give a false reason.
 
+use netsplit_scenario::metrics::lost_writes::wipe_with;
+use netsplit_sim::ids::EventId;
+
 use super::*;
 use crate::results::status::tests::said;
 
@@ -107,7 +110,7 @@ fn a_new_primary_that_was_wiped_was_not_lagging() {
 #[test]
 fn the_order_of_timeouts_is_that_of_the_trace() {
     let told = explain("timeouts-reversed", 8_000, of_headline);
-    assert_told(&told, &["Ashburn timed out,", "Ashburn was elected"], &["was faster"]);
+    assert_told(&told, &["Ashburn timed out,", "Ashburn was elected"], &["got its majority first"]);
 }
 
 #[test]
@@ -137,14 +140,7 @@ fn a_timeout_that_is_shorter_than_the_round_trip_is_named() {
 fn a_deposed_primarys_stale_read_is_not_explained_by_lost_writes() {
     let script = "{ at = '2s', action = 'isolate', site = 'Ashburn' }";
     let mut lab = cities(&format!("{ASYNCHRONOUS}, reads = 'unconfirmed'"), STEADY, script, 6_000);
-    let told = walk(&mut lab, |lab| {
-        let run = lab.run(Side::A);
-        run.account
-            .stale
-            .iter()
-            .rfind(|op| run.operation(**op).unwrap().client == ClientId(0))
-            .map(|op| Subject::StaleRead(*op))
-    });
+    let told = walk(&mut lab, |lab| stale_read_of(lab, ClientId(0)));
     assert_told(
         &told[told.len() - 1..],
         &["kept serving reads after London had replaced it", "a replaced primary can keep serving reads"],
@@ -198,61 +194,41 @@ fn heal_is_not_offered_for_cuts_that_are_hidden_and_harmless() {
     assert!(crate::results::status::can_heal(lab.run(Side::A)));
 }
 
-// TEMPORARY
+fn stale_read_of(lab: &mut Lab, client: ClientId) -> Option<Subject> {
+    let run = lab.run(Side::A);
+    let read = run.account.stale.iter().rfind(|op| run.operation(**op).unwrap().client == client);
+    Some(Subject::StaleRead(*read.expect("the client has read a stale value")))
+}
+
 #[test]
-#[ignore]
-fn dump() {
-    let mut files: Vec<_> =
-        std::fs::read_dir(std::env::var("DUMP").unwrap()).unwrap().map(|one| one.unwrap().path()).collect();
-    files.sort();
-    for path in files {
-        let source = std::fs::read_to_string(&path).unwrap();
-        let mut lab = lab();
-        assert!(lab.load(netsplit_scenario::format::text::parse(&source).unwrap()));
-        let ms: u64 = source.lines().next().unwrap()[2..].parse().unwrap();
-        play_to(&mut lab, Time(ms * 1_000_000));
-        let status = lab.status(Side::A).unwrap();
-        println!(
-            "\n== {path:?}\n{}\nHEADLINE {} | {}",
-            source.lines().nth(1).unwrap(),
-            words(&status.text),
-            words(&status.detail)
-        );
-        if std::env::var("OPS").is_ok() {
-            let run = lab.run(Side::A);
-            for one in &run.session.cluster().history().operations {
-                if !one.outcome.is_success() {
-                    println!("{one:?} {:?}", run.obstacle(one.id));
-                }
-            }
-        }
-        let mut tally = Tally::default();
-        tally.add(check_headline(&mut lab, true), &mut [false; 2], &[]);
-        stepper::open(&mut lab);
-        if let Some((finding, _)) = lab.steps() {
-            for step in &finding.steps {
-                println!(
-                    "  {:.0} {} {}",
-                    step.at.as_ms(),
-                    words(&step.detail.lead),
-                    if matches!(step.detail.why, Some(crate::explain::finding::reasons::Reason::Principle(_)))
-                    {
-                        String::new()
-                    } else {
-                        words(&step.detail.reason)
-                    }
-                );
-            }
-            println!(
-                "  ANSWER {} | {} | {}",
-                words(&finding.title),
-                words(&finding.says),
-                words(&finding.terms)
-            );
-        }
-        tally.add(check_why(&mut lab), &mut [false; 2], &[]);
-        for (rule, (_, what)) in &tally.contradictions {
-            println!("  VIOLATED {rule}: {}", what.lines().next().unwrap());
-        }
+fn a_node_that_only_forwarded_a_write_did_not_lose_it_in_a_wipe() {
+    let script = "{ at = '1s', action = 'cut-one-way', from = 'n1', to = 'n2' }, { at = '3s', action = 'wipe', node = 'n2' }, { at = '3100ms', action = 'restart', node = 'n2' }";
+    let lab = cities("name = 'primary-backup', acks = 0, reads = 'any'", STEADY, script, 5_000);
+    let run = lab.run(Side::A);
+    let is_forwarded = |one: &&netsplit_sim::history::Operation| {
+        one.node == Some(NodeId(1))
+            && one.call.writes().is_some()
+            && (1_100.0..2_900.0).contains(&one.invoked.as_ms())
+    };
+    let forwarded: Vec<_> = evidence::operations(run).iter().filter(is_forwarded).collect();
+    assert!(!forwarded.is_empty());
+    for write in forwarded {
+        assert_eq!(wipe_with(run.session.cluster(), write.id, NodeId(1), EventId::NONE), None);
     }
+}
+
+#[test]
+fn a_new_primary_that_caught_up_after_a_wipe_is_not_blamed() {
+    let script = "{ at = '2s', action = 'isolate', site = 'Tokyo' }, { at = '3s', action = 'wipe', node = 'n2' }, { at = '3100ms', action = 'restart', node = 'n2' }, { at = '5s', action = 'crash', node = 'n1' }, { at = '5500ms', action = 'command', node = 'n2', command = 'force' }";
+    let mut lab = cities("name = 'primary-backup', acks = 0, reads = 'any'", STEADY, script, 7_000);
+    let told = walk(&mut lab, |lab| stale_read_of(lab, ClientId(2)));
+    assert_told(&told, &["Chie read a stale value"], &["until its disk was wiped"]);
+}
+
+#[test]
+fn a_leader_that_removes_itself_was_not_deposed() {
+    let script = "{ at = '2s', action = 'leave', node = 'n1' }, { at = '2010ms', action = 'cut', between = ['n1', 'n3'] }, { at = '2020ms', action = 'heal-all' }";
+    let raft = "name = 'raft', timeout_ms = 600, spread_ms = 600, heartbeat_ms = 100, first_leader = 'n1'";
+    let told = walk(&mut cities(raft, STEADY, script, 6_000), |_| None);
+    assert_told(&told, &["because its removal from the cluster was committed"], &["learned from"]);
 }

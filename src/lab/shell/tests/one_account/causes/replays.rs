@@ -175,8 +175,16 @@ pub(super) fn check_headline(run: &Run, status: &Status) -> Check {
 /// The playhead has to be at the end of the steps.
 pub(super) fn check_explanation(run: &Run, answer: &Answer) -> Check {
     let subject = answer.subject;
-    let blamed: Vec<Time> =
-        answer.bars.iter().filter(|bar| bar.look == Look::Fault).map(|bar| bar.from).collect();
+    // A change of the members can be blamed too, but the replays keep it.
+    let is_fault =
+        |at: &Time| run.session.scenario().script.iter().any(|step| step.at == *at && starts_a_fault(step));
+    let blamed: Vec<Time> = answer
+        .bars
+        .iter()
+        .filter(|bar| bar.look == Look::Fault)
+        .map(|bar| bar.from)
+        .filter(is_fault)
+        .collect();
     let (Subject::StaleRead(op)
     | Subject::Unserved(op)
     | Subject::LostWrite(op)
