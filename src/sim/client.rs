@@ -6,6 +6,7 @@ mod retry_policy;
 
 pub(crate) use self::cache::Kept;
 use self::retry_policy::RetryPolicy;
+use crate::action::Action;
 use crate::cluster::Routing;
 use crate::collections::ordered::OrderedMap;
 use crate::history::{Call, Many, QueryId};
@@ -363,6 +364,17 @@ impl Client {
         let place = self.waiting.iter().position(|waiting| waiting.op == op)?;
         self.last = Some(op);
         Some(self.waiting.remove(place))
+    }
+}
+
+impl ClientSetup {
+    /// Draws requests from this client's mix and keys, as the actions that would send them.
+    pub fn requests(&self, id: ClientId, seed: u64, keys: u32) -> impl Iterator<Item = Action> + use<> {
+        let mut client = Client::new(seed, id, keys, self.clone());
+        std::iter::repeat_with(move || match client.next_start(Value::FRESH, Time::ZERO) {
+            Start::One(call) => Action::Operate(id, call),
+            Start::Several(many) => Action::Ask(id, many),
+        })
     }
 }
 

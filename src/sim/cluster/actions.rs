@@ -32,7 +32,10 @@ impl Cluster {
         }
         self.apply(action, cause);
         self.inherit_cuts(action);
-        self.survey(None);
+        // A request changes nothing that a survey records.
+        if !matches!(action, Action::Operate(..) | Action::Ask(..)) {
+            self.survey(None);
+        }
         self.settle_missing();
     }
 
