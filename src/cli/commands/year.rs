@@ -1,8 +1,11 @@
 //! `netsplit year`: a design's availability over a year, as “Run a year” in the lab shows it.
 
 use netsplit_experiments::trial;
-use netsplit_experiments::year::{self, Combination, Problem, Requests, Year, words};
+use netsplit_experiments::year::{self, Assumptions, Combination, Forecast, Problem, Requests, Year, words};
 use netsplit_scenario::Scenario;
+use netsplit_scenario::describe::units;
+use netsplit_scenario::metrics::availability::YEAR_S;
+use netsplit_sim::time::Span;
 use serde_json::{Value, json};
 
 use crate::input::{ReadFile, open};
@@ -17,6 +20,12 @@ pub(crate) struct YearOptions {
     /// How much of the time each node is up.
     #[arg(long, value_name = "PERCENT", default_value = "90", value_parser = percentage)]
     uptime: f64,
+    /// How much of the time each site is up, if the map has sites. Its nodes fail together.
+    #[arg(long, value_name = "PERCENT", default_value = "99.9", value_parser = percentage)]
+    site_uptime: f64,
+    /// How long a failed node or site stays down.
+    #[arg(long, value_name = "TIME", default_value = "1d", value_parser = repair_time)]
+    repair: Span,
     /// Print JSON.
     #[arg(long)]
     json: bool,
@@ -26,8 +35,16 @@ fn percentage(text: &str) -> Result<f64, &'static str> {
     let percent = text.trim_end_matches('%').parse::<f64>().ok();
     // 0.9 would be a fraction that was meant as 90%.
     percent
-        .filter(|percent| (1.0..100.0).contains(percent))
-        .ok_or("expected a percentage from 1 to below 100, such as 99.9")
+        .filter(|percent| (1.0..=100.0).contains(percent))
+        .ok_or("expected a percentage from 1 to 100, such as 99.9")
+}
+
+/// A shorter repair could end before the failover does, and the runs don't show that.
+fn repair_time(text: &str) -> Result<Span, &'static str> {
+    let allowed = Span::from_s(60)..=Span::from_s(30 * 86_400);
+    units::read_span(text)
+        .filter(|time| allowed.contains(time))
+        .ok_or("expected a time from 1min to 30d, such as 10min or 4h")
 }
 
 pub(crate) fn year(options: &YearOptions, read: ReadFile<'_>) -> Result<Reply, String> {
@@ -35,9 +52,12 @@ pub(crate) fn year(options: &YearOptions, read: ReadFile<'_>) -> Result<Reply, S
     let design = year::healthy(&input.scenario, input.end());
     let played = |design| play(design).map_err(|problem| format!("{}: {problem}\n", options.source));
     let year = played(&design)?;
+    let (uptime, site_uptime) = (options.uptime / 100.0, options.site_uptime / 100.0);
+    let assumptions = Assumptions { uptime, site_uptime, repair: options.repair };
+    let forecast = year.forecast(assumptions);
     Ok(Reply::good(match options.json {
-        true => json::print(as_json(&year, options.uptime / 100.0)),
-        false => as_text([&played(&year::single_node(&design))?, &year], options.uptime),
+        true => json::print(as_json(&forecast, assumptions)),
+        false => as_text([&played(&year::single_node(&design))?.forecast(assumptions), &forecast], options),
     }))
 }
 
@@ -48,52 +68,72 @@ fn play(design: &Scenario) -> Result<Year, Problem> {
         None,
         |part| trial::play(design.clone(), &plans[part]),
         |_, result| {
-            result.map(|outcome| year.add(&outcome)).map_err(|problem| failure = Some(problem)).is_ok()
+            result
+                .map_err(Problem::Trial)
+                .and_then(|outcome| year.add(&outcome))
+                .map_err(|problem| failure = Some(problem))
+                .is_ok()
         },
     );
-    failure.map_or(Ok(year), |failure| Err(Problem::Trial(failure)))
+    failure.map_or(Ok(year), Err)
 }
 
-fn as_json(year: &Year, uptime: f64) -> Value {
-    let combination = |Combination { order, failed, pause_s }| {
-        let down = (0..).zip(year.names()).filter(|(node, _)| order.contains(node)).map(|(_, name)| name);
+fn as_json(forecast: &Forecast<'_>, assumptions: Assumptions) -> Value {
+    let year = forecast.year;
+    let combination = |Combination { nodes, probability, failed, pause_s }| {
+        let down = (0..).zip(year.names()).filter(|(node, _)| nodes & 1 << node != 0).map(|(_, name)| name);
         json!({
-            "down": down.collect::<Vec<_>>(), "probability": year.probability(order.len(), uptime),
+            "down": down.collect::<Vec<_>>(), "probability": probability,
             "writes_served": 1.0 - failed[0], "reads_served": 1.0 - failed[1],
             "write_pause_s": pause_s[0], "read_pause_s": pause_s[1],
         })
     };
-    let availability = |requests| 1.0 - year.downtime(requests, uptime);
+    let availability = |requests| 1.0 - forecast.downtime(requests);
     json!({
-        "design": year.design, "uptime": uptime, "crashes": year.crashes(uptime),
+        "design": year.design, "uptime": assumptions.uptime,
+        "site_uptime": year.has_sites().then_some(assumptions.site_uptime), "repair_s": assumptions.repair.as_ms() / 1_000.0,
+        "crashes": forecast.crashes(), "repairs": forecast.repairs(), "urgent_repairs": forecast.urgent_repairs(),
         "write_availability": availability(Requests::Writes), "read_availability": availability(Requests::Reads),
-        "combinations": year.combinations().map(combination).collect::<Value>(),
+        "is_bound": year.is_bound, "combinations": forecast.combinations().map(combination).collect::<Value>(),
     })
 }
 
-fn as_text(years: [&Year; 2], percent: f64) -> String {
-    let (uptime, year) = (percent / 100.0, years[1]);
-    let lead = words::lead(Requests::Writes, year.downtime(Requests::Writes, uptime), true);
-    let reason = words::reason(year, uptime).map(|reason| format!(", {reason}")).unwrap_or_default();
-    let row = |title: &str, cell: &dyn Fn(&Year) -> String| {
-        [title.to_owned()].into_iter().chain(years.map(cell)).collect()
+fn as_text(forecasts: [&Forecast<'_>; 2], options: &YearOptions) -> String {
+    let forecast = forecasts[1];
+    let reason = words::reason(forecast).map(|reason| format!(", {reason}")).unwrap_or_default();
+    let row = |title: &str, cell: &dyn Fn(&Forecast<'_>) -> String| {
+        [title.to_owned()].into_iter().chain(forecasts.map(cell)).collect()
     };
-    let mut rows = vec![vec![String::new(), "one node".to_owned(), year.design.clone()]];
+    let mut rows = vec![vec![String::new(), "one node".to_owned(), forecast.year.design.clone()]];
     for (title, requests) in [("Writes down", Requests::Writes), ("Reads down", Requests::Reads)] {
-        rows.push(row(title, &|year| words::duration(year.downtime(requests, uptime))));
-        rows.push(row("", &|year| words::nines(year.downtime(requests, uptime))));
-        rows.push(row("", &|year| year.need(requests).map(|need| need.to_string()).unwrap_or_default()));
+        rows.push(row(title, &|one| words::duration(one.downtime(requests))));
+        rows.push(row("", &|one| words::nines(one.downtime(requests))));
+        rows.push(row("", &|one| one.year.need(requests).map(|need| need.to_string()).unwrap_or_default()));
     }
-    let mut groups = vec![["", "Time", "Writes", "Reads"].map(str::to_owned).to_vec()];
-    for group in year.groups(uptime) {
+    rows.extend([row("Repairs", &|one| words::times(one.repairs())), row("", &words::urgent)]);
+    let mut groups = vec![["", "Time", "Writes", "Reads", ""].map(str::to_owned).to_vec()];
+    for group in forecast.groups().into_iter().filter(|group| group.time > 0.0) {
         let [writes, reads] = group.failed.map(words::result);
-        groups.push(vec![words::heading(group.down), words::duration(group.time), writes, reads]);
+        let cause = if group.is_due_to_sites { words::FAILED_SITE } else { "" };
+        groups.push(vec![
+            words::heading(group.down),
+            words::duration(group.time),
+            writes,
+            reads,
+            cause.to_owned(),
+        ]);
     }
+    let repair = format!("A repair takes {}.", words::duration(options.repair.as_ms() / 1_000.0 / YEAR_S));
     let notes =
-        words::sum(year, uptime).into_iter().chain([words::ASSUMPTIONS.to_owned()]).collect::<Vec<_>>();
+        words::sum(forecast).into_iter().chain([repair, words::LEFT_OUT.to_owned()]).collect::<Vec<_>>();
+    let sites = forecast.year.has_sites().then(|| format!(", and each site {}%", options.site_uptime));
     [
-        wrapped(&format!("{lead}{reason}."), 0),
-        heading(&format!("One year, with each node up {percent}% of the time")) + &table(&rows),
+        wrapped(&format!("{}{reason}.", words::lead(forecast, true)), 0),
+        heading(&format!(
+            "One year, with each node up {}% of the time{}",
+            options.uptime,
+            sites.unwrap_or_default()
+        )) + &table(&rows),
         heading("By the number of failed nodes") + &table(&groups),
         format!("\n{}", wrapped(&notes.join(" "), 0)),
     ]
@@ -109,14 +149,17 @@ mod tests {
 
     #[test]
     fn it_prints_the_availability_and_every_combination() {
-        let report = json(&with_files(&["year", "a.toml", "--uptime", "99%", "--json"], FILES));
+        let report = json(&with_files(
+            &["year", "a.toml", "--uptime", "99%", "--site-uptime", "100", "--json"],
+            FILES,
+        ));
         assert!((report["write_availability"].as_f64().unwrap() - 0.970_299).abs() < 1e-6, "{report}");
         assert!((report["read_availability"].as_f64().unwrap() - 0.99).abs() < 1e-6, "{report}");
         let combinations = report["combinations"].as_array().unwrap();
         assert_eq!((combinations.len(), &combinations[2]["down"][0]), (8, &"London".into()));
         let text = with_files(&["year", "a.toml"], FILES).out;
         assert!(
-            text.starts_with("Writes are down 99 days a year, because a write needs all 3 nodes."),
+            text.starts_with("Writes are down 100 days a year, because a write needs all 3 nodes."),
             "{text}"
         );
     }
@@ -124,6 +167,6 @@ mod tests {
     #[test]
     fn a_fraction_is_not_taken_for_a_percentage() {
         let reply = with_files(&["year", "a.toml", "--uptime", "0.9"], FILES);
-        assert!(reply.error.contains("expected a percentage from 1 to below 100"), "{}", reply.error);
+        assert!(reply.error.contains("expected a percentage from 1 to 100"), "{}", reply.error);
     }
 }

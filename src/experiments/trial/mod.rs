@@ -159,7 +159,10 @@ impl Trial {
                     Measure::Crashes(part) => {
                         measure::describe_design(session, outcome);
                         outcome.keeps_reads_fresh |= measure::quorums_overlap(session, outcome.replicas);
-                        *crashes = Some(Box::new(Crashes::new(session, *part)));
+                        match Crashes::new(session, *part) {
+                            Ok(new) => *crashes = Some(Box::new(new)),
+                            Err(failure) => return Step::Finished(Err(failure)),
+                        }
                     }
                 }
                 *phase = Phase::Measured;
@@ -187,7 +190,7 @@ pub(crate) fn start(scenario: Scenario) -> Result<Session, Failure> {
 impl Plan {
     pub fn start(&self, mut scenario: Scenario) -> Result<Session, Failure> {
         if matches!(self.measure, Measure::Crashes(_)) {
-            crashes::prepare(&mut scenario);
+            crashes::prepare(&mut scenario, self.end());
         }
         let session = start(scenario)?;
         // Some named metrics need the whole trace.

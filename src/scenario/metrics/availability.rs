@@ -19,7 +19,7 @@
 use netsplit_sim::history::{CallKind, History};
 use netsplit_sim::time::{Span, Time};
 
-pub(crate) const YEAR_S: f64 = 365.25 * 24.0 * 3_600.0;
+pub const YEAR_S: f64 = 365.25 * 24.0 * 3_600.0;
 
 /// How much later than usual an answer may come and still count as served.
 pub const LATE: Span = Span::from_ms(250);

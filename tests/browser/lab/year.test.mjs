@@ -18,14 +18,16 @@ async function firstScreen(width, height) {
 test('a year’s downtime is cut by keyboard, and the year survives a reload', async () => {
   const page = await firstScreen(1280, 720);
   await control(page, 'year').press('Enter');
-  await writes(page, '99 days').waitFor();
+  await writes(page, '100 days').waitFor();
   await control(page, 'stay-up-longer').press('Enter');
   await writes(page, '10 days').waitFor();
   await page.locator('[data-control="stay-up-longer"]:focus').waitFor();
   await control(page, 'uptime').press('ArrowRight');
-  await page.waitForURL(/year=95&previous=/);
+  await control(page, 'site-uptime').selectOption('90%');
+  await control(page, 'repair').selectOption('an hour');
+  await page.waitForURL(/year=95&site-uptime=90&repair=1h&previous=/);
   await page.reload();
-  await writes(page, '3 days').waitFor();
+  await writes(page, '21 days').waitFor();
   assertClean(page);
   await closePage(page);
 });

@@ -1,4 +1,4 @@
-//! The year: its slider below the map, and its table, cards and button in the column.
+//! The year: its assumptions below the map, and its table, cards and button in the column.
 
 mod texts;
 
@@ -6,9 +6,9 @@ use std::fmt::Write;
 
 use netsplit_lab::compare::trade::table::{Cell, Row};
 use netsplit_lab::compare::year::view::{Button, Card, Table};
-use netsplit_lab::compare::year::{self, Year};
+use netsplit_lab::compare::year::{self, Assumption, Year};
 use netsplit_lab::results::status::Tone;
-use netsplit_lab::state::views::{Kind, UPTIMES};
+use netsplit_lab::state::views::{Kind, REPAIRS, SITE_UPTIMES, UPTIMES, YearChoice};
 
 use super::trade::{DESIGNS, row};
 use crate::results::buttons::Buttons;
@@ -16,6 +16,7 @@ use crate::results::views::{Column, ViewCode};
 use crate::state::widgets::fields::{entered, typed};
 use crate::state::widgets::icons::{Icon, button};
 use crate::state::widgets::prelude::*;
+use crate::state::widgets::select::options;
 
 const DAYS: u32 = 365;
 const DAYS_PER_ROW: u32 = 25;
@@ -35,10 +36,15 @@ fn onclose(handle: &Handle) -> Option<Callback<MouseEvent>> {
 
 /// Under an explanation, the slider would change nothing that can be seen.
 fn controls(handle: &Handle) -> Option<Html> {
-    let views = &handle.read().workspace.views;
-    let position = views.year().filter(|_| views.explanation().is_none())?.uptime;
-    let onmove = handle.on(|lab, _, position: String| year::choose_uptime(&mut lab.workspace, &position));
-    Some(slider(position, &onmove, onclose(handle)))
+    let lab = handle.read();
+    let choice = lab.workspace.views.year().filter(|_| lab.workspace.views.explanation().is_none())?;
+    let onchoose = handle.on(|lab, _, (assumption, position): (Assumption, String)| {
+        year::assume(&mut lab.workspace, assumption, &position)
+    });
+    let onmove = onchoose.reform(|position| (Assumption::Uptime, position));
+    Some(
+        html! { <>{ slider(choice.uptime, &onmove, onclose(handle)) }{ assumptions(choice, lab.run(Side::A).has_sites(), &onchoose) }</> },
+    )
 }
 
 fn body(handle: &Handle, _: Tone) -> Html {
@@ -73,6 +79,27 @@ fn slider(position: usize, onmove: &Callback<String>, onclose: Option<Callback<M
                 <button type="button" class="text map-link" data-control="close-year" {onclick}>{ texts::CLOSE }</button>
             }
         </>
+    }
+}
+
+fn assumptions(choice: &YearChoice, has_sites: bool, onchoose: &Callback<(Assumption, String)>) -> Html {
+    let select = |assumption, control: &'static str, name: &'static str, chosen: usize, labels: &[String]| {
+        let choices =
+            labels.iter().enumerate().map(|(position, label)| (position.to_string(), label.clone()));
+        let onchange = entered(&onchoose.reform(move |position| (assumption, position)));
+        html! {
+            <label>{ name }{ " " }<select data-control={control} {onchange}>{ options(choices, &chosen.to_string()) }</select></label>
+        }
+    };
+    let uptimes = SITE_UPTIMES
+        .map(|(percent, up)| if up < 1.0 { texts::percent(percent) } else { texts::ALWAYS.to_owned() });
+    let repairs: [_; REPAIRS.len()] =
+        [texts::TEN_MINUTES, texts::AN_HOUR, texts::A_DAY, texts::A_WEEK].map(str::to_owned);
+    html! {
+        <div class="year-assumptions">
+            if has_sites { { select(Assumption::SiteUptime, "site-uptime", texts::EACH_SITE_IS_UP, choice.site_uptime, &uptimes) } }
+            { select(Assumption::Repair, "repair", texts::A_REPAIR_TAKES, choice.repair, &repairs) }
+        </div>
     }
 }
 
@@ -155,7 +182,7 @@ fn squares(days: f64) -> String {
 }
 
 fn card(
-    Card { down, nodes, heading, time, failed, result, before, is_watched }: Card,
+    Card { down, nodes, heading, time, failed, result, cause, before, is_watched }: Card,
     onwatch: &Callback<Option<usize>>,
 ) -> Html {
     let mark = |node| {
@@ -172,7 +199,7 @@ fn card(
             onclick={onwatch.reform(move |_| (!is_watched).then_some(down))}>
             if nodes <= MOST_MARKS { <span class="marks" aria-hidden="true">{ for (0..nodes).map(mark) }</span> }
             <span>{ heading }</span>{ " " }<b>{ time }</b>{ " " }<em>{ result }</em>
-            if let Some(before) = before { { " " }<small>{ before }</small> }
+            if let Some(note) = cause.map(str::to_owned).or(before) { { " " }<small>{ note }</small> }
         </button>
     }
 }

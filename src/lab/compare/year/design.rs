@@ -35,7 +35,11 @@ impl Design {
         self.waiting.retain(|job| {
             match (trials.find(job), &mut self.year) {
                 (None, Ok(_)) => return true,
-                (Some(Ok(tried)), Ok(year)) => year.add(tried),
+                (Some(Ok(tried)), Ok(year)) => {
+                    if let Err(problem) = year.add(tried) {
+                        self.year = Err(problem);
+                    }
+                }
                 (Some(Err(failure)), Ok(_)) => self.year = Err(Problem::Trial(failure.clone())),
                 (_, Err(_)) => {}
             }

@@ -1,6 +1,6 @@
 //! “Run a year”: the design's availability beside that of the previous design, or of one node.
 //!
-//! [`netsplit_experiments::year`] has the method. A `design` collects its trials from the pool, the `offer` is the mode that stays up
+//! [`netsplit_experiments::year`] has the method. A `design` collects its trials from the pool, the `offer` is the design that stays up
 //! longer, and the [`view`] words it all. A row of its preview is a number of failed nodes.
 
 mod design;
@@ -11,7 +11,7 @@ mod texts;
 pub mod view;
 
 use netsplit_experiments::trial::{Measure, Plan};
-use netsplit_experiments::year::{healthy, single_node, with_crashes};
+use netsplit_experiments::year::{Assumptions, healthy, single_node, with_crashes};
 use netsplit_scenario::{Scenario, link};
 use netsplit_sim::time::Time;
 
@@ -24,7 +24,7 @@ use crate::state::page::outbox::Tone;
 use crate::state::run::Run;
 use crate::state::run::changes::is_change;
 use crate::state::run::side::Side;
-use crate::state::views::{Kind, UPTIMES, View, YearChoice};
+use crate::state::views::{Kind, REPAIRS, SITE_UPTIMES, UPTIMES, View, YearChoice};
 use crate::state::worker::tried::{Job, Requester, Tried};
 use crate::state::workspace::trials::WORKERS_FOR_A_TABLE;
 use crate::state::workspace::{Event, Workspace};
@@ -39,6 +39,8 @@ pub struct Year {
     is_restored: bool,
     /// Whether a worker has failed since the design last changed. No trial starts meanwhile.
     has_failed: bool,
+    /// As of the last frame. They decide whether a card's preview fails a site.
+    assumptions: Assumptions,
 }
 
 struct Columns {
@@ -61,13 +63,23 @@ fn design_of(scenario: &Scenario, run: &Run) -> Scenario {
     healthy(scenario, run.session.seek_target())
 }
 
+/// `None` if the designs are the same. The places count before the settings, because spreading the nodes also refits the timeouts.
+fn headings_of(designs: [&Scenario; 2]) -> Option<[String; 2]> {
+    let phrases = headings::of(designs, Time::ZERO, true);
+    phrases.or_else(|| offer::placements(designs)).or_else(|| headings::of(designs, Time::ZERO, false))
+}
+
 fn seen(run: &Run) -> (Scenario, usize) {
     (design_of(run.session.scenario(), run), run.session.scenario().script.len())
 }
 
-/// The fraction of the time that each node is up.
-fn uptime(workspace: &Workspace) -> f64 {
-    UPTIMES[workspace.views.year().map_or(0, |choice| choice.uptime)].1
+fn assumptions(workspace: &Workspace) -> Assumptions {
+    let YearChoice { uptime, site_uptime, repair, .. } = workspace.views.year().cloned().unwrap_or_default();
+    Assumptions {
+        uptime: UPTIMES[uptime].1,
+        site_uptime: SITE_UPTIMES[site_uptime].1,
+        repair: REPAIRS[repair].1,
+    }
 }
 
 fn choose(workspace: &mut Workspace, change: impl FnOnce(&mut YearChoice)) {
@@ -92,11 +104,24 @@ pub fn close(workspace: &mut Workspace) {
     workspace.out.push(Effect::Show("year"));
 }
 
-/// Moves the slider. That needs no trial.
-pub fn choose_uptime(workspace: &mut Workspace, position: &str) {
-    if let Some(position) = position.parse().ok().filter(|position| *position < UPTIMES.len()) {
-        choose(workspace, |choice| choice.uptime = position);
-    }
+/// The controls of the year. None of them needs a trial.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Assumption {
+    Uptime,
+    SiteUptime,
+    Repair,
+}
+
+/// `position` is the number of a stop, as its control has it.
+pub fn assume(workspace: &mut Workspace, assumption: Assumption, position: &str) {
+    choose(workspace, |choice| {
+        let (chosen, stops) = match assumption {
+            Assumption::Uptime => (&mut choice.uptime, UPTIMES.len()),
+            Assumption::SiteUptime => (&mut choice.site_uptime, SITE_UPTIMES.len()),
+            Assumption::Repair => (&mut choice.repair, REPAIRS.len()),
+        };
+        *chosen = position.parse().ok().filter(|position| *position < stops).unwrap_or(*chosen);
+    });
 }
 
 pub(crate) fn start(workspace: &Workspace) -> Box<dyn Work> {
@@ -105,6 +130,7 @@ pub(crate) fn start(workspace: &Workspace) -> Box<dyn Work> {
         seen: seen(&workspace.runs[Side::A]),
         is_restored: false,
         has_failed: false,
+        assumptions: assumptions(workspace),
     })
 }
 
@@ -132,6 +158,7 @@ impl Work for Year {
     }
 
     fn tick(&mut self, workspace: &mut Workspace, frame: &mut Frame<'_>) {
+        self.assumptions = assumptions(workspace);
         if !frame.is_held {
             let before = self.progress();
             self.follow(workspace);
@@ -144,7 +171,7 @@ impl Work for Year {
     }
 
     fn headline(&self, workspace: &Workspace, _: Headline) -> Headline {
-        self.summary(uptime(workspace))
+        self.summary(assumptions(workspace))
     }
 
     fn preview(&self, down: usize) -> Option<PreviewRun> {
@@ -181,13 +208,20 @@ impl Year {
 
     /// Compares the run with the previous design that the view's choice names. The `known` designs don't have to be tried again.
     fn begin(&mut self, workspace: &mut Workspace, source: Source, mut known: Vec<Design>) {
+        let is_first = known.is_empty();
         let mut design = |scenario| match known.iter().position(|one| one.scenario == scenario) {
             Some(index) => known.swap_remove(index),
             None => Design::new(scenario),
         };
         let run = &workspace.runs[Side::A];
         let current = design(design_of(run.session.scenario(), run));
-        let linked = workspace.views.year().and_then(|choice| choice.previous.as_deref()).map(link::decode);
+        let choice = workspace.views.year();
+        let is_replaced = |shown: &&str| {
+            let is_other = |old: link::SharedRun| headings_of([&old.scenario, &current.scenario]).is_some();
+            is_first && *shown != current.link && link::decode(shown).is_ok_and(is_other)
+        };
+        let replaced = choice.and_then(|choice| choice.shown.as_deref()).filter(is_replaced);
+        let linked = replaced.or(choice.and_then(|choice| choice.previous.as_deref())).map(link::decode);
         if matches!(linked, Some(Err(_))) {
             workspace.out.notify(Tone::Plain, texts::BAD_LINK);
         }
@@ -208,7 +242,7 @@ impl Year {
         let current = tried.map_or_else(|| Design::new(design), |candidate| candidate.design);
         let [older, old] = columns.designs;
         // A drag or another load leaves the left column as it is.
-        let is_other_design = headings::of([&old.scenario, &current.scenario], Time::ZERO, false).is_some();
+        let is_other_design = headings_of([&old.scenario, &current.scenario]).is_some();
         let previous = if is_other_design && old.year.is_ok() {
             Some(old)
         } else {
@@ -226,11 +260,13 @@ impl Year {
         current: Design,
     ) {
         let previous = previous.filter(|design| design.year.is_ok());
-        choose(workspace, |choice| choice.previous = previous.as_ref().map(|design| design.link.clone()));
+        choose(workspace, |choice| {
+            choice.previous = previous.as_ref().map(|design| design.link.clone());
+            choice.shown = Some(current.link.clone());
+        });
         let (run, has_previous) = (&workspace.runs[Side::A], previous.is_some());
         let headings = match &previous {
-            Some(old) => headings::of([&old.scenario, &current.scenario], Time::ZERO, false)
-                .unwrap_or_else(headings::unnamed),
+            Some(old) => headings_of([&old.scenario, &current.scenario]).unwrap_or_else(headings::unnamed),
             None => [texts::ONE_NODE.to_owned(), headings::of_mode(run)],
         };
         let designs = [previous.unwrap_or_else(|| Design::new(single_node(&current.scenario))), current];
@@ -253,7 +289,9 @@ impl Year {
     /// The design, and the typical order in which this many of its nodes crash.
     fn crashes(&self, down: usize) -> Option<(&Scenario, &[u16])> {
         let current = &self.columns.as_ref()?.designs[1];
-        Some((&current.scenario, current.year.as_ref().ok()?.typical(down)?))
+        let year = current.year.as_ref().ok()?;
+        let with_site = year.forecast(self.assumptions).groups().get(down)?.is_due_to_sites;
+        Some((&current.scenario, year.typical(down, with_site)?))
     }
 }
 

@@ -48,7 +48,7 @@ fn three_clicks_lead_from_the_first_screen_to_three_nines() {
     let mut lab = opened();
     assert_eq!(
         headline(&mut lab),
-        "Writes are down 99 days a year, more than with one node, because a write needs all 3 nodes."
+        "Writes are down 100 days a year, more than with one node, because a write needs all 3 nodes."
     );
     assert_eq!(
         table(&lab).designs,
@@ -57,7 +57,7 @@ fn three_clicks_lead_from_the_first_screen_to_three_nines() {
     stay_up_longer(&mut lab);
     assert!(
         headline(&mut lab)
-            .starts_with("Writes are down 10 days a year, not 99 days, because a write needs 2 of 3")
+            .starts_with("Writes are down 10 days a year, not 100 days, because a write needs 2 of 3")
     );
     assert_eq!(table(&lab).designs[1][0], "Leaderless");
     assert_eq!(table(&lab).cards[1].before.as_deref(), Some("before: fail"));
@@ -67,7 +67,7 @@ fn three_clicks_lead_from_the_first_screen_to_three_nines() {
         said.starts_with("Writes are down 9 hours a year, not 10 days,") && said.ends_with("stale."),
         "{said}"
     );
-    assert_eq!((writes.cells[1].note.as_str(), rows[1].id), ("99.9% up: three nines", "stale"));
+    assert_eq!((writes.cells[1].note.as_str(), rows[2].id), ("99.9% up: three nines", "stale"));
     assert!(!lab.year().button(&lab.workspace).unwrap().is_ready);
     assert!(lab.table().is_none() && !lab.compare.trade.has_button());
 }
@@ -77,11 +77,11 @@ fn three_clicks_lead_from_the_first_screen_to_three_nines() {
 fn the_slider_runs_nothing_and_a_link_restores_both_designs() {
     let mut lab = opened();
     choose(&mut lab, Phrase::Replication, "raft");
-    lab.apply(|lab| choose_uptime(&mut lab.workspace, "2"));
+    lab.apply(|lab| assume(&mut lab.workspace, Assumption::Uptime, "2"));
     assert!(run_trials(&mut lab).is_empty());
-    assert_eq!(table(&lab).writes.cells.map(|cell| cell.text), ["11 days", "3 hours"]);
+    assert_eq!(table(&lab).writes.cells.map(|cell| cell.text), ["12 days", "3 hours"]);
     let address = lab.workspace.address().unwrap();
-    assert!(address.contains("year=99&previous="), "{address}");
+    assert!(address.contains("year=99&site-uptime=99.9&previous="), "{address}");
     let hash = &address[address.find('#').unwrap()..];
     for hash in [hash.to_owned(), hash.replace("#/lab/", "#/embed/")] {
         let mut other = page(&hash);
@@ -129,4 +129,47 @@ fn a_fault_closes_the_year_and_a_large_design_has_no_figure() {
     settle(&mut lab);
     assert!(run_trials(&mut lab).is_empty() && lab.year().table(&lab.workspace).is_none());
     assert!(headline(&mut lab).ends_with("limited to 9 nodes. This design has 10."));
+}
+
+#[test]
+#[ignore = "slow"]
+fn nodes_in_one_city_fail_together_and_are_offered_three_sites() {
+    let mut lab = opened();
+    choose(&mut lab, Phrase::Replication, "raft");
+    lab.apply(|lab| assume(&mut lab.workspace, Assumption::Uptime, "3"));
+    choose(&mut lab, Phrase::Placement, "city");
+    let said = headline(&mut lab);
+    assert!(
+        said.starts_with("Writes are down 9 hours a year, not ")
+            && said.contains("all nodes fail together when"),
+        "{said}"
+    );
+    assert_eq!(table(&lab).designs.map(|[name, _]| name), ["At 3 sites", "At one site"]);
+    assert!(table(&lab).cards[3].cause.is_some());
+    assert!(
+        lab.year().button(&lab.workspace).unwrap().details.starts_with("With the nodes spread over 3 sites")
+    );
+    stay_up_longer(&mut lab);
+    assert!(headline(&mut lab).contains("minutes a year, not 9 hours"), "{}", headline(&mut lab));
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_link_has_the_sites_and_the_repairs_and_an_older_one_has_sites_that_never_fail() {
+    let mut lab = opened();
+    let repairs = |lab: &Lab| table(lab).rows[1].cells[1].text.clone();
+    assert_eq!(repairs(&lab), "111");
+    lab.apply(|lab| assume(&mut lab.workspace, Assumption::SiteUptime, "0"));
+    lab.apply(|lab| assume(&mut lab.workspace, Assumption::Repair, "3"));
+    assert!(run_trials(&mut lab).is_empty());
+    assert_eq!(repairs(&lab), "31");
+    let address = lab.workspace.address().unwrap();
+    let hash = &address[address.find('#').unwrap()..];
+    for (hash, days) in
+        [(hash.to_owned(), "171 days"), (hash.replace("&site-uptime=90&repair=7d", ""), "99 days")]
+    {
+        let mut other = page(&hash);
+        run_trials(&mut other);
+        assert_eq!(table(&other).writes.cells[1].text, days);
+    }
 }

@@ -20,10 +20,14 @@ texts! {
     WRITES_DOWN = "Writes down";
     SQUARES = "one square is one day";
     READS_DOWN = "Reads down";
+    REPAIRS = "Repairs";
+    AT_ONE_SITE = "At one site";
+    at_sites(count) = "At {count} sites";
     WITHOUT_FAULTS = "without faults";
     before(result) = "before: {result}";
 
     with_mode(mode, time) = "With {mode}, writes are down {time} a year.";
+    with_sites(count, time) = "With the nodes spread over {count} sites, writes are down {time} a year.";
     TRYING_MODES = "Trying the other replication modes…";
     NO_BETTER_MODE = "None of the main replication modes stays up longer on these nodes.";
 

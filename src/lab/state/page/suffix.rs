@@ -40,6 +40,9 @@ pub(crate) const METERS_COLUMN: &str = "meters";
 pub(crate) const TABLE_COLUMN: &str = "table";
 /// The year is open, and each node is up this percentage of the time.
 pub(crate) const YEAR: &str = "year";
+/// The same for each site, and the time that a repair takes.
+pub(crate) const SITE_UPTIME: &str = "site-uptime";
+pub(crate) const REPAIR: &str = "repair";
 /// The code of the design that the year compares the run with. Without it, that is one node.
 pub(crate) const PREVIOUS: &str = "previous";
 /// The row of the top view that plays on the map, such as the year's card with this many failed nodes.

@@ -74,9 +74,12 @@ impl Kind {
             Self::Trend => {
                 Traits { has_slider: true, parts: &[PIN, COLUMN, STOPS, PLOTS, OVER], ..of_designs }
             }
-            Self::Year => {
-                Traits { pauses: true, is_timeless: true, parts: &[YEAR, PREVIOUS, PREVIEW], ..of_designs }
-            }
+            Self::Year => Traits {
+                pauses: true,
+                is_timeless: true,
+                parts: &[YEAR, SITE_UPTIME, REPAIR, PREVIOUS, PREVIEW],
+                ..of_designs
+            },
             Self::Watch => Traits { module: Module::Watch, parts: &[KEY], ..plain },
             // The run's map is worth showing while the steps load.
             Self::Steps => Traits {

@@ -6,6 +6,7 @@
 mod designs;
 mod explanation;
 mod kind;
+mod year;
 
 use std::rc::Rc;
 
@@ -18,12 +19,9 @@ pub use self::explanation::{Choice, Start};
 pub(crate) use self::explanation::{Explanation, Request, Spotlight, Steps};
 pub(crate) use self::kind::Module;
 pub use self::kind::{Kind, Traits};
+pub use self::year::{REPAIRS, SITE_UPTIMES, UPTIMES, YearChoice};
 use crate::state::page::suffix::Suffix;
 use crate::state::run::Run;
-
-/// The stops of the year's slider: the percentage of the time that each node is up, and the fraction.
-pub const UPTIMES: [(&str, f64); 5] =
-    [("90", 0.9), ("95", 0.95), ("99", 0.99), ("99.9", 0.999), ("99.99", 0.9999)];
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum View {
@@ -45,14 +43,6 @@ impl View {
             Self::Watch(_) => Kind::Watch,
         }
     }
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct YearChoice {
-    /// An index of [`UPTIMES`].
-    pub uptime: usize,
-    /// The link of the previous design. `None` while the left column is one node.
-    pub(crate) previous: Option<String>,
 }
 
 /// The setting that is pinned below the map.

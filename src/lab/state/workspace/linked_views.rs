@@ -12,7 +12,7 @@ use crate::state::page::outbox::Tone;
 use crate::state::page::suffix::{self, Suffix};
 use crate::state::run::causes::Subject;
 use crate::state::run::side::Side;
-use crate::state::views::{Choice, Designs, Kind, Pinned, Stack, Start, Steps, UPTIMES, View, YearChoice};
+use crate::state::views::{Choice, Designs, Kind, Pinned, Stack, Start, Steps, View, YearChoice};
 
 impl Designs {
     /// The link of the previous design. `None` if it is too long for one.
@@ -29,10 +29,7 @@ impl Workspace {
         // A view that a slide still hides belongs to that slide.
         let top = self.highest(&|kind| self.suits_runs(kind));
         match top.and_then(|kind| self.views.get(kind)) {
-            Some(View::Year(YearChoice { uptime, previous })) => {
-                link.add(suffix::YEAR, &UPTIMES[*uptime].0);
-                previous.iter().for_each(|code| link.add(suffix::PREVIOUS, code));
-            }
+            Some(View::Year(choice)) => choice.add_to_link(link),
             Some(View::Watch(_)) => {}
             None | Some(View::Meters | View::Table(_) | View::Trend) => self.add_table_and_pin(top, link),
         }
@@ -86,10 +83,7 @@ impl Workspace {
             Some(suffix::TABLE_COLUMN) => None,
             _ => link.get(suffix::BEFORE).is_none().then_some(View::Trend),
         });
-        views.extend(link.get(suffix::YEAR).map(|value| {
-            let uptime = UPTIMES.iter().position(|(percent, _)| *percent == value).unwrap_or(0);
-            View::Year(YearChoice { uptime, previous: link.get(suffix::PREVIOUS).map(str::to_owned) })
-        }));
+        views.extend(YearChoice::of_link(link).map(View::Year));
         views.extend(self.linked_key(link).map(View::Watch));
         self.drop_explanation();
         self.restore_stack(Rc::new(Stack { views, pin }));

@@ -116,7 +116,7 @@ fn a_years_card_is_in_the_link_and_never_beside_a_panel() {
     open(&mut lab, Kind::Year);
     idle(&mut lab, |lab| lab.workspace.choose_preview(Some(2)));
     assert_eq!((lab.page().panel, lab.preview_progress()), (None, Some(1.0)));
-    assert!(hash(&lab).ends_with("?year=90&preview=2"));
+    assert!(hash(&lab).ends_with("?year=90&site-uptime=99.9&preview=2"));
     assert_link_reopens(&mut lab, "a card");
     idle(&mut lab, |lab| lab.toggle_tab(&[Panel::NODE_STATE]));
     assert_eq!((lab.workspace.top(), lab.preview_progress()), (Kind::Year, None));

@@ -53,6 +53,6 @@ fn a_link_says_that_x_is_not_watched_while_another_view_covers_it() {
     lab.act(Action::Operate(ClientId(0), netsplit_sim::history::Call::Read { key: Key::QUIET }));
     assert!(hash(&lab).ends_with("?key=x"));
     lab.apply(|lab| year::open(&mut lab.workspace));
-    assert!(hash(&lab).ends_with("?year=90&key=none"), "{}", hash(&lab));
+    assert!(hash(&lab).ends_with("?year=90&site-uptime=99.9&key=none"), "{}", hash(&lab));
     assert_eq!(page(&hash(&lab)).workspace.top(), Kind::Year);
 }

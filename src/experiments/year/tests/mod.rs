@@ -1,17 +1,20 @@
 //! Compares years with the binomial formula, and with figures that were derived by hand.
 
+mod cases;
+mod long_runs;
+
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::format::text::parse;
 use netsplit_scenario::model::{ParameterValue, Step, StepAction};
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::NodeId;
+use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::time::Span;
 
 use super::*;
 use crate::design::resize;
 use crate::replication_modes::{MODES, listed, no_replication};
 
-const THREE_CITIES: &str = include_str!("../../../static/runs/replication/three-cities.toml");
+const THREE_CITIES: &str = include_str!("../../../../static/runs/replication/three-cities.toml");
 
 fn cities(mode: &str, nodes: usize) -> Scenario {
     let mode = MODES.iter().find(|one| one.id == mode).unwrap();
@@ -24,9 +27,14 @@ fn try_to_play(scenario: &Scenario) -> Result<Year, Problem> {
     let design = healthy(scenario, Time::MAX);
     let mut year = Year::new(&design);
     for plan in plans(&design)? {
-        year.add(&trial::play(design.clone(), &plan).map_err(Problem::Trial)?);
+        year.add(&trial::play(design.clone(), &plan).map_err(Problem::Trial)?)?;
     }
     Ok(year)
+}
+
+/// Only nodes fail, and a repair takes a day.
+fn nodes_up(uptime: f64) -> Assumptions {
+    Assumptions { uptime, site_uptime: 1.0, repair: Span::from_s(86_400) }
 }
 
 fn play(scenario: &Scenario) -> Year {
@@ -45,11 +53,12 @@ fn too_few(needed: usize, nodes: usize, uptime: f64) -> f64 {
 #[track_caller]
 fn assert_downtime(year: &Year, requests: Requests, formula: impl Fn(f64) -> f64) {
     for uptime in [0.9, 0.99, 0.9999] {
-        let (pauses, expected) = (year.pauses(requests, uptime), formula(uptime));
-        let found = year.downtime(requests, uptime) - pauses;
-        let groups: Vec<_> = year.groups(uptime).iter().map(|group| group.failed).collect();
+        let year = year.forecast(nodes_up(uptime));
+        let (pauses, expected) = (year.pauses(requests), formula(uptime));
+        let found = year.downtime(requests) - pauses;
+        let groups: Vec<_> = year.groups().iter().map(|group| group.failed).collect();
         assert!((found - expected).abs() <= 1e-9 * expected + 1e-18, "{found} for {expected}: {groups:?}");
-        assert!(pauses * DAYS * SECONDS_PER_DAY < 5.0 * year.crashes(uptime));
+        assert!(pauses * DAYS * SECONDS_PER_DAY < 5.0 * year.crashes());
     }
 }
 
@@ -93,7 +102,7 @@ fn three_to_nine_nodes_follow_the_binomial_formula() {
 fn automatic_failover_survives_half_of_the_orders_of_two_crashes() {
     let year = play(&cities("failover", 3));
     assert_downtime(&year, Requests::Writes, |up| (1.0 - up) * (1.0 - up) * (1.5 * up + 1.0 - up));
-    assert_eq!((year.need(Requests::Writes), words::reason(&year, 0.9)), (None, None));
+    assert_eq!((year.need(Requests::Writes), words::reason(&year.forecast(nodes_up(0.9)))), (None, None));
 }
 
 fn sharded(mode: &str, replicas: u64) -> Year {
@@ -109,7 +118,9 @@ fn sharded(mode: &str, replicas: u64) -> Year {
 fn a_shard_is_as_available_as_its_own_replicas() {
     let single = sharded(no_replication().id, 1);
     assert_downtime(&single, Requests::Writes, |uptime| 1.0 - uptime);
-    assert!(single.combinations().any(|one| one.failed[0] > 0.0 && one.failed[0] < 1.0));
+    assert!(
+        single.forecast(nodes_up(0.9)).combinations().any(|one| one.failed[0] > 0.0 && one.failed[0] < 1.0)
+    );
     assert_downtime(&sharded("quorum", 3), Requests::Writes, |uptime| too_few(2, 3, uptime));
     assert_downtime(&sharded("raft", 3), Requests::Reads, |uptime| too_few(2, 3, uptime));
 }
@@ -119,7 +130,7 @@ fn a_shard_is_as_available_as_its_own_replicas() {
 fn every_protocol_serves_everything_with_all_nodes_and_nothing_with_none() {
     let three = cities("synchronous", 3);
     for mode in listed(&three) {
-        let groups = play(&cities(mode.id, 3)).groups(0.9);
+        let groups = play(&cities(mode.id, 3)).forecast(nodes_up(0.9)).groups();
         assert_eq!([groups[0].failed, groups[3].failed], [[0.0; 2], [1.0; 2]], "{}", mode.id);
     }
 }
@@ -127,25 +138,29 @@ fn every_protocol_serves_everything_with_all_nodes_and_nothing_with_none() {
 #[test]
 fn with_reliable_nodes_the_pauses_decide() {
     let year = play(&cities("raft", 3));
-    assert_eq!(words::reason(&year, 0.9).unwrap(), "because a write needs 2 of 3 nodes");
+    assert_eq!(words::reason(&year.forecast(nodes_up(0.9))).unwrap(), "because a write needs 2 of 3 nodes");
     assert!(
-        words::reason(&year, 0.999_999).unwrap().starts_with("mostly because a crash pauses writes for ")
+        words::reason(&year.forecast(nodes_up(0.999_999)))
+            .unwrap()
+            .starts_with("mostly because a crash pauses writes for ")
     );
     // Only the leader's crash takes an election.
-    let pauses: Vec<f64> = year.with_down(1).iter().map(|one| one.pause_s[0]).collect();
-    assert!(pauses[0] > 1.3 * pauses[1] && pauses[1] > 0.3, "{pauses:?}");
+    let mut pauses: Vec<f64> =
+        [1, 2, 4].map(|node| year.runs_of(Failed::after(&[node]))[0].pause_s[0]).into();
+    pauses.sort_by(f64::total_cmp);
+    assert!(pauses[2] > 1.3 * pauses[0] && pauses[0] > 0.3, "{pauses:?}");
 }
 
 #[test]
-fn faults_caches_and_the_load_change_nothing() {
+fn faults_and_caches_change_nothing() {
     let (plain, mut changed) = (cities("synchronous", 3), cities("synchronous", 3));
     changed.network.loss = 0.3;
     changed.clients.iter_mut().for_each(|client| client.cache = Span::from_s(600));
     changed.script.push(Step { at: Time(1), action: StepAction::Do(Action::Crash(NodeId(1))) });
     let year = play(&changed);
-    assert_eq!(year, play(&plain));
+    assert_eq!(year.runs, play(&plain).runs);
     assert_eq!(words::about_reads(&year).unwrap(), "only Ashburn serves reads");
-    assert_eq!(words::sum(&year, 0.9), ["Writes are down for 89 + 10 = 99 days."]);
+    assert_eq!(words::sum(&year.forecast(nodes_up(0.9))), ["Writes are down for 89 + 10 = 99 days."]);
 }
 
 #[test]
@@ -161,9 +176,13 @@ fn an_unfinished_year_has_a_figure_only_if_the_missing_runs_cant_change_it() {
     for (mode, has_figure) in [("synchronous", true), ("raft", false)] {
         let design = healthy(&cities(mode, 7), Time::MAX);
         let mut year = Year::new(&design);
-        year.add(&trial::play(design.clone(), &plans(&design).unwrap()[0]).unwrap());
+        year.add(&trial::play(design.clone(), &plans(&design).unwrap()[0]).unwrap()).unwrap();
         assert_eq!(
-            (year.has_figure(0.95), year.groups(0.9).len(), year.need(Requests::Writes)),
+            (
+                year.forecast(nodes_up(0.95)).has_figure(),
+                year.forecast(nodes_up(0.9)).groups().len(),
+                year.need(Requests::Writes)
+            ),
             (has_figure, 3, None)
         );
     }
@@ -186,7 +205,7 @@ fn nines_are_counted_in_the_rounded_percentage() {
         (0.001_004, "9 hours", "99.9% up: three nines"),
         (0.001_4, "12 hours", "99.86% up: two nines"),
         (1e-6, "32 seconds", "99.9999% up: six nines"),
-        (0.905, "330 days", "9.5% up"),
+        (0.905, "331 days", "9.5% up"),
         (1.0, "365 days", "0% up"),
         (0.0, "under a second", "over 99.9999999% up"),
     ];
