@@ -17,13 +17,13 @@ pub(crate) struct YearOptions {
     /// The scenario: a file or a link.
     #[arg(value_name = "FILE|LINK")]
     source: String,
-    /// How much of the time each node is up.
+    /// The uptime of each node.
     #[arg(long, value_name = "PERCENT", default_value = "90", value_parser = percentage)]
     uptime: f64,
-    /// How much of the time each site is up, if the map has sites. Its nodes fail together.
+    /// The uptime of each site, if any.
     #[arg(long, value_name = "PERCENT", default_value = "99.9", value_parser = percentage)]
     site_uptime: f64,
-    /// How long a failed node or site stays down.
+    /// The time for each repair.
     #[arg(long, value_name = "TIME", default_value = "1d", value_parser = repair_time)]
     repair: Span,
     /// Print JSON.

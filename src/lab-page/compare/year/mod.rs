@@ -39,7 +39,7 @@ fn controls(handle: &Handle) -> Option<Html> {
     let lab = handle.read();
     let choice = lab.workspace.views.year().filter(|_| lab.workspace.views.explanation().is_none())?;
     let onchoose = handle.on(|lab, _, (assumption, position): (Assumption, String)| {
-        year::assume(&mut lab.workspace, assumption, &position)
+        year::assume(&mut lab.workspace, assumption, &position);
     });
     let onmove = onchoose.reform(|position| (Assumption::Uptime, position));
     Some(

@@ -135,7 +135,7 @@ impl Year {
         let offer = self.columns.as_ref().and_then(|columns| columns.offer(assumptions(workspace)));
         match offer.map(|(candidate, _)| candidate.change) {
             Some(Change::Mode(mode)) => _ = protocol::choose_mode(workspace, Side::A, mode),
-            Some(Change::Spread) => _ = topology::change(workspace, Side::A, &spread),
+            Some(Change::Spread) => topology::change(workspace, Side::A, &spread),
             None => return,
         }
         // The design has been tried, so its year is on the page before a second click.

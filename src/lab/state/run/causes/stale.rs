@@ -19,7 +19,7 @@ use crate::state::run::Run;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Miss {
     /// Its client's cache served it. With the reason why the read that filled the cache had missed the write too, if it had.
-    Cached(Option<Box<Miss>>),
+    Cached(Option<Box<Self>>),
     /// No replica had the write any more.
     Lost(LostWrite),
     /// This node had the write until its disk was wiped.
