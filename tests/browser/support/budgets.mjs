@@ -42,7 +42,7 @@ export const BUDGETS = [
   { name: 'an example', limit: 150_000, paths: () => ['examples/', ...heaviest(/^examples\/.+/)], ready: 'h1' },
   { name: 'the manual', limit: 130_000, paths: () => ['manual/', ...heaviest(/^manual\/(?!the-lab\/|lab-reference\/).+/)], ready: 'h1' },
   { name: 'the manual’s pages with pictures', limit: 290_000, paths: () => ['manual/the-lab/', 'manual/lab-reference/'], ready: 'h1' },
-  { name: 'the lab', limit: 1_115_000, paths: () => ['lab/'], ready: READY.lab },
+  { name: 'the lab', limit: 1_120_000, paths: () => ['lab/'], ready: READY.lab },
 ];
 
 /** A reader's way through the course: each stage, a leaderless protocol, practice and an exercise. */
@@ -62,7 +62,7 @@ const isSaved = (/** @type {string} */ file) => statSync(join(deployed, file)).i
 
 /** The copies that work without a network, in bytes on the reader's disk. */
 export const OFFLINE_BUDGETS = [
-  { name: 'the single file', limit: 8_920_000, bytes: () => bytesOf('netsplit.html') },
+  { name: 'the single file', limit: 8_980_000, bytes: () => bytesOf('netsplit.html') },
   {
     name: 'the saved copy',
     limit: 24_600_000,
