@@ -55,7 +55,7 @@ pub enum Reason {
     Hindrance(Hindrance, bool),
     /// With their mean length.
     Pauses(Span),
-    /// This site has so many of all nodes that its failure stops writes.
+    /// Writes stop when this site fails, because too few nodes are elsewhere.
     Site {
         name: String,
         nodes: usize,

@@ -126,7 +126,7 @@ impl Load {
                 failed: [sample.failed[0] + sample.failed[1]; 2],
                 ..sample
             };
-            // Without requests of this kind, the probes stand for some that would wait in the same queues.
+            // Without requests of this kind, the probes represent requests that would wait in the same queues.
             let own = if sample.sent[kind] > 0 { sample } else { of_all };
             if let Some(failed) = own.failed_beyond(kind, played.failed[kind]) {
                 (played.failed[kind], is_overloaded) = (failed, true);

@@ -76,7 +76,7 @@ pub(super) struct Crashes {
     /// The state after each beginning of the latest order, from the empty one on, and the probes that fail there.
     path: Vec<(Checkpoint, Vec<bool>)>,
     tours: u16,
-    /// What the first tour has shown about each node.
+    /// For each node, the result of its crash in the first tour.
     toured: Vec<Visit>,
     depends_on_history: bool,
 }

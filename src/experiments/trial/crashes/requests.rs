@@ -1,4 +1,4 @@
-//! Chooses a few requests that stand for a design's load. Two requests are alike if one client sends them, and if they do the same
+//! Chooses a few requests that represent a design's load. Two requests are alike if one client sends them, and if they do the same
 //! to keys that have the same replicas.
 
 use netsplit_protocols::profile::Purpose;
@@ -23,7 +23,7 @@ pub(super) struct Probe {
     pub(super) action: Action,
     /// The index into the arrays of [`super::Played`].
     pub(super) kind: usize,
-    /// It is proportional to the rate of the requests that it stands for.
+    /// It is proportional to the rate of the requests that it represents.
     pub(super) weight: f64,
     /// Whether its client asks the nodes in turn, so that it is one of as many equal probes as there are nodes.
     pub(super) takes_turns: bool,
@@ -115,7 +115,7 @@ fn of_client(
     singles.chain(queries).flat_map(probe).collect()
 }
 
-/// One query for each set of groups, with the number that it stands for. If there are too many, neighbouring sets are merged.
+/// One query for each set of groups, with the number that it represents. If there are too many, neighbouring sets are merged.
 fn typical_queries(all: &[Many], groups: &[usize]) -> Vec<(Many, f64)> {
     let mut classes = OrderedMap::new();
     // A query may read every key, so not all are classified.

@@ -1,4 +1,4 @@
-//! What a headline says about the service and the data, as values. Their sentences come from these values and their causes alone.
+//! A headline's claims about the service and the data, as values. Their sentences come from these values and their causes alone.
 
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::protocol::Promise;
